@@ -3,7 +3,7 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.internal.documents.render.TextRenderer;
-import io.rvi.bench.internal.experiments.jmh.JmhReporter;
+import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
 import io.rvi.bench.internal.experiments.jmh.JmhResults;
 import io.rvi.bench.internal.experiments.jmh.Losses;
 import io.rvi.bench.internal.figures.description.Figures;
@@ -219,7 +219,7 @@ final class JmhSession {
     RunVerdict verdict;
     if (bundle == null) {
       verdict = new RunVerdict();
-      JmhReporter.judge(parse(results), losses, verdict);
+      JmhAnalysis.judge(parse(results), losses, verdict);
       show(summary(results, verdict.failure().isEmpty()));
     } else {
       warnings.removeAll(bundle.tableWarnings());

@@ -13,8 +13,8 @@ import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
 import io.rvi.bench.internal.experiments.jmh.JmhPlan;
-import io.rvi.bench.internal.experiments.jmh.JmhReporter;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -236,7 +236,7 @@ final class JmhSettings {
   }
 
   private static Stream<Plan.Extra> forks(Cell cell, int count) {
-    return IntStream.range(0, count).mapToObj(fork -> new Plan.Extra(JmhReporter.NAME, cell, fork));
+    return IntStream.range(0, count).mapToObj(fork -> new Plan.Extra(JmhAnalysis.NAME, cell, fork));
   }
 
   /**

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.documents.ReportData;
-import io.rvi.bench.internal.experiments.rate.RateReporter;
+import io.rvi.bench.internal.experiments.rate.RateAnalysis;
 import io.rvi.bench.internal.experiments.rate.RateTable;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.FigureIndex;
@@ -208,7 +208,7 @@ final class ReportFilesTest {
     List<RateTable.Row> rows = List.of(rate(1_000, 2, 0), rate(2_000, 2, 1), rate(5_000, 1, 0));
     List<CitedFigure> figures =
         new ArrayList<>(
-            DescribedFigure.figures(RateReporter.figures(new RateTable(50, rows, List.of()))));
+            DescribedFigure.figures(RateAnalysis.figures(new RateTable(50, rows, List.of()))));
     figures.add(CitedFigure.of(FigureId.parse("rate/isr-n3-none-1024/sustained.bound"), 50, "ms"));
     ReportData empty = Samples.data(Samples.table(Samples.row("isr", 3, 2, 2)));
     ReportData data = Samples.data(empty.table(), figures, empty.conditions());

@@ -12,7 +12,7 @@ import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.documents.report.FirstScreen;
-import io.rvi.bench.internal.experiments.latency.LatencyReporter;
+import io.rvi.bench.internal.experiments.latency.LatencyAnalysis;
 import io.rvi.bench.internal.experiments.tolerance.ToleranceFigures;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.FigureIndex;
@@ -120,7 +120,7 @@ final class Samples {
   static List<CitedFigure> figures(DecisionTable table) {
     List<DescribedFigure> figures = new ArrayList<>();
     for (Row row : table.rows()) {
-      figures.addAll(LatencyReporter.rowFigures(row, percentile -> false, 0));
+      figures.addAll(LatencyAnalysis.rowFigures(row, percentile -> false, 0));
       figures.addAll(ToleranceFigures.of(row));
     }
     return DescribedFigure.figures(figures);

@@ -4,7 +4,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.experiments.latency.LatencyReporter;
+import io.rvi.bench.internal.experiments.latency.LatencyAnalysis;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.description.ExportedLoad;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -174,7 +174,7 @@ public final class Export {
   private static void addLongLoads(
       Bundle bundle, Plan plan, Format format, Map<String, String> texts) throws BundleException {
     for (LoadLevel level : LoadLevel.of(plan).stream().filter(one -> one.isLong(plan)).toList()) {
-      String file = LatencyReporter.file(level);
+      String file = LatencyAnalysis.file(level);
       ExportedLoad load = load(plan, file);
       for (String path : bundle.files("raw/")) {
         String[] parts = path.split("/", -1);

@@ -7,8 +7,8 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.documents.Analysis;
+import io.rvi.bench.internal.experiments.outage.sweep.DetectionAnalysis;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding;
-import io.rvi.bench.internal.experiments.outage.sweep.SweepReporter;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -91,7 +91,7 @@ public final class FrozenClaims implements Analysis {
     claims.addAll(new OldLeaderClaims(plan, found).judge());
     claims.addAll(new SlowClaims(plan, found).judge());
     claims.addAll(new DurabilityClaims(plan, found).judge());
-    claims.add(LagLimitClaim.judge(plan, run.stored(SweepReporter.NAME, SweepFinding.class)));
+    claims.add(LagLimitClaim.judge(plan, run.stored(DetectionAnalysis.NAME, SweepFinding.class)));
     return claims;
   }
 

@@ -5,9 +5,9 @@ import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.experiments.outage.sweep.DetectionAnalysis;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Pause;
-import io.rvi.bench.internal.experiments.outage.sweep.SweepReporter;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepRow;
 import io.rvi.bench.internal.figures.TrialMeans;
 import io.rvi.spi.ReplicationProtocol;
@@ -78,7 +78,7 @@ public final class LagLimitClaim {
             + " is evicted more often than at the longest; the 95 % intervals do not overlap",
         String.join("; ", seen),
         trials,
-        List.of("derived/" + SweepReporter.LEVELS, "derived/" + SweepReporter.PAUSES));
+        List.of("derived/" + DetectionAnalysis.LEVELS, "derived/" + DetectionAnalysis.PAUSES));
   }
 
   private static Status isBelow(Figure a, Figure b) {

@@ -47,7 +47,7 @@ import java.util.function.Function;
  * Measures latency, traffic, pauses and failures for a topic whose leaders are spread over three
  * zones.
  */
-public final class DeploymentExperiment extends DeploymentReporter implements Experiment {
+public final class DeploymentExperiment extends DeploymentAnalysis implements Experiment {
   private static final Setting<Duration> PAUSE =
       new Setting<>(
           "deploymentPause",

@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
  * Measures how append latency changes as the round-trip time between nodes grows. It covers the
  * backends, and the baseline under both acknowledgement rules (all followers and a majority).
  */
-public final class DistanceExperiment extends DistanceReporter implements Experiment {
+public final class DistanceExperiment extends DistanceAnalysis implements Experiment {
   /** The setting that lists the round-trip times to add between all nodes. */
   public static final Setting<List<Duration>> ROUND_TRIPS =
       new Setting<>(

@@ -41,7 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Cuts power or applies an unsafe setting, and counts the acknowledged records lost. */
-public final class DurabilityExperiment extends DurabilityReporter implements Experiment {
+public final class DurabilityExperiment extends DurabilityAnalysis implements Experiment {
   public static final Setting<Integer> TRIALS =
       KeyChecks.range(
           "durabilityTrials",

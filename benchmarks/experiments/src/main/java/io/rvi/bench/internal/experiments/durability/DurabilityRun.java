@@ -51,7 +51,7 @@ public final class DurabilityRun {
   private void measureAndReplace()
       throws StartException, TrialException, IOException, InterruptedException {
     Replacements replacements =
-        new Replacements(context, step, DurabilityReporter.NAME, step.cell(), step.event().label());
+        new Replacements(context, step, DurabilityAnalysis.NAME, step.cell(), step.event().label());
     Path history = context.raw().file(step, DurabilityTrial.HISTORY);
     while (trial == null) {
       try {

@@ -34,7 +34,7 @@ import java.util.List;
  * Runs each cell of the latency and tolerance experiments one extra time per repetition, and
  * injects the fault schedule from the {@code faults} setting.
  */
-public final class FaultsExperiment extends FaultsReporter implements Experiment {
+public final class FaultsExperiment extends FaultsAnalysis implements Experiment {
   @Override
   public String summary() {
     return "a fault schedule";
@@ -134,7 +134,7 @@ public final class FaultsExperiment extends FaultsReporter implements Experiment
     Path history = trial.file(extra, FaultRun.HISTORY);
     Step place = new Step.CellStep(extra.cell(), extra.fork());
     Replacements replacements =
-        new Replacements(trial, place, FaultsReporter.NAME, extra.cell(), "");
+        new Replacements(trial, place, FaultsAnalysis.NAME, extra.cell(), "");
     FaultFinding found =
         new FaultRun(trial.lab()).run(step, history, why -> replacements.replace(why, history));
     trial.store(extra, found.trial());

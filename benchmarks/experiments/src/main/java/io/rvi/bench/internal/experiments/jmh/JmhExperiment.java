@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * The experiment that the bundles of {@code rvi jmh} name. JMH runs the trials, so it plans none.
  */
-public final class JmhExperiment extends JmhReporter implements Experiment {
+public final class JmhExperiment extends JmhAnalysis implements Experiment {
 
   @Override
   public String summary() {

@@ -256,7 +256,7 @@ public final class JmhResults {
    */
   public List<Block> summary(List<String> changed, boolean isCold, boolean isSound) {
     RunVerdict verdict = new RunVerdict();
-    JmhReporter.judge(this, Losses.NONE, verdict);
+    JmhAnalysis.judge(this, Losses.NONE, verdict);
     boolean isInvalid = verdict.validity() == Validity.INVALID;
     Map<FigureId, Set<Uncitable>> reasons = new HashMap<>();
     scores().forEach(score -> reasons.put(score.cited().id(), score.against(isInvalid, isCold)));

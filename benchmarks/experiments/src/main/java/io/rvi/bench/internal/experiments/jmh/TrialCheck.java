@@ -75,7 +75,7 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
     RawCheck moved =
         check.ofPart(trial, path -> path.replaceFirst("^raw/([^/]+)/f00/", directory + "$1/"));
     Analyses.all().stream()
-        .filter(analysis -> !(analysis instanceof JmhReporter))
+        .filter(analysis -> !(analysis instanceof JmhAnalysis))
         .forEach(analysis -> analysis.check(trial, moved));
     if (findings.cells().isEmpty()) {
       throw new IOException(TrialScores.FINDINGS + " has no cell");

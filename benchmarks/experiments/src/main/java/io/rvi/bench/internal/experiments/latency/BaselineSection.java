@@ -111,7 +111,7 @@ final class BaselineSection {
             ? PooledPercentile.ofTimes(0.99, times, Duration.ZERO, rules)
             : rules.median(runs, one -> Objects.requireNonNull(one.pacedP99Ns()) / 1e6, "ms");
     return Optional.of(
-        LatencyReporter.loads(cell.name(), runs.size())
+        LatencyAnalysis.loads(cell.name(), runs.size())
             .asBaseline()
             .pooledOver(isPooled ? appends.getSum() : 0)
             .statistic(
@@ -129,7 +129,7 @@ final class BaselineSection {
     SlowLevel level = row.level();
     int made = row.latency().forks();
     return level == null
-        ? LatencyReporter.loads(row.cell(), made)
+        ? LatencyAnalysis.loads(row.cell(), made)
         : Measurement.ofTrials("slow", row.cell(), made)
             .part(level.label())
             .atLevel(level.condition())

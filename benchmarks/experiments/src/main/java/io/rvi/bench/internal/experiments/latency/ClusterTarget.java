@@ -494,8 +494,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
             .finish(
                 context.raw(),
                 place,
-                LatencyReporter.file(level),
-                name -> context.raw().file(place, LatencyReporter.pauseLogs(level) + name),
+                LatencyAnalysis.file(level),
+                name -> context.raw().file(place, LatencyAnalysis.pauseLogs(level) + name),
                 Objects.requireNonNull(latencyCurves.get(level)));
     if (level == LoadLevel.BASE) {
       found =
@@ -524,7 +524,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   private Optional<LoadFinding> keepUnfinished(CellTopic topic, LoadLevel level)
       throws IOException {
     Step place = new Step.CellStep(topic.cell(), fork);
-    return topic.trial(level).keepUnfinished(context.raw(), place, LatencyReporter.file(level));
+    return topic.trial(level).keepUnfinished(context.raw(), place, LatencyAnalysis.file(level));
   }
 
   /**

@@ -44,8 +44,8 @@ public final class ForkLatencies {
     for (String cell : findings.cells().stream().map(CellFinding::cell).distinct().toList()) {
       List<LoadFinding> loads = loads(findings, cell);
       DoubleStream rates = loads.stream().mapToDouble(LoadFinding::throughputPerSecond);
-      forks.put(new FigureId("latency", cell, LatencyReporter.P50), times(loads, LoadFinding::p50));
-      forks.put(new FigureId("latency", cell, LatencyReporter.P99), times(loads, LoadFinding::p99));
+      forks.put(new FigureId("latency", cell, LatencyAnalysis.P50), times(loads, LoadFinding::p50));
+      forks.put(new FigureId("latency", cell, LatencyAnalysis.P99), times(loads, LoadFinding::p99));
       forks.put(
           new FigureId("throughput", cell, "append.saturation"),
           ForkValues.of(rates, "records/s", true));

@@ -85,7 +85,7 @@ final class FsyncCosts {
     return costs.stream()
         .map(
             cost ->
-                LatencyReporter.loads(
+                LatencyAnalysis.loads(
                         cost.with().cell(), cost.added().figure().forks(), cost.level())
                     .comparing(cost.without().cell())
                     .statistic(cost.citedAdded(), MEANING))

@@ -46,11 +46,11 @@ final class HighRateSection {
   /** Returns the table's figures. {@link PercentileFigures} provides the other percentiles. */
   List<DescribedFigure> figures() {
     return columns()
-        .described(rows, row -> LatencyReporter.loads(row.cell(), row.loads().size(), LEVEL));
+        .described(rows, row -> LatencyAnalysis.loads(row.cell(), row.loads().size(), LEVEL));
   }
 
   private Columns<Row> columns() {
-    Columns<Row> c = new Columns<>(row -> LatencyReporter.NAME + "/" + row.cell() + "/");
+    Columns<Row> c = new Columns<>(row -> LatencyAnalysis.NAME + "/" + row.cell() + "/");
     c.show("cell", Row::cell);
     c.show(
             "achieved",

@@ -48,7 +48,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Measures each cell's open-loop latency and burst throughput, interleaved with the baseline. */
-public final class LatencyExperiment extends LatencyReporter implements Experiment {
+public final class LatencyExperiment extends LatencyAnalysis implements Experiment {
   /** The value that selects every replica count of the run. */
   public static final String EVERY = "every";
 

@@ -18,12 +18,12 @@ public record LatencyIds(LoadLevel level) {
 
   /** Returns the id of a percentile of a cell's response times. */
   public FigureId percentile(String cell, double quantile) {
-    return new FigureId(LatencyReporter.NAME, cell, metric(quantile));
+    return new FigureId(LatencyAnalysis.NAME, cell, metric(quantile));
   }
 
   /** Returns the id of the time, in milliseconds, that fsync adds to a cell's median. */
   public FigureId fsyncCost(String cell) {
-    return new FigureId(LatencyReporter.NAME, cell, level.prefix() + "p50.added-by-fsync");
+    return new FigureId(LatencyAnalysis.NAME, cell, level.prefix() + "p50.added-by-fsync");
   }
 
   /**

@@ -126,7 +126,7 @@ final class LatencyRatios {
                 load.row().load().throughput().marks(), other.row().load().throughput().marks())),
         bursts(load.cell()),
         bursts(other.cell()),
-        forks -> how(load.cell(), other.cell(), forks).load(LatencyReporter::fullSpeed));
+        forks -> how(load.cell(), other.cell(), forks).load(LatencyAnalysis::fullSpeed));
   }
 
   /**
@@ -194,7 +194,7 @@ final class LatencyRatios {
         Pairing.medians(run.findings(), load.cell().name(), level),
         Pairing.medians(run.findings(), other.cell().name(), level),
         forks ->
-            LatencyReporter.loads(load.cell().name(), forks, level).comparing(other.cell().name()));
+            LatencyAnalysis.loads(load.cell().name(), forks, level).comparing(other.cell().name()));
   }
 
   private static List<Mark> marks(Load load, Load other) {
@@ -212,7 +212,7 @@ final class LatencyRatios {
               p50.marks()),
           Pairing.medians(run.findings(), cell),
           baseline(BaselineSpecs.name(BaselineSpecs.under(cell), run.plan().shape())),
-          forks -> LatencyReporter.loads(cell.name(), forks).againstBaseline());
+          forks -> LatencyAnalysis.loads(cell.name(), forks).againstBaseline());
     }
   }
 
@@ -255,7 +255,7 @@ final class LatencyRatios {
         baseline(all),
         baseline(majority),
         forks ->
-            Measurement.ofLoads(LatencyReporter.NAME, all, forks)
+            Measurement.ofLoads(LatencyAnalysis.NAME, all, forks)
                 .with(Basis.Trait.OWN_MARKS)
                 .asBaseline());
   }
@@ -265,7 +265,7 @@ final class LatencyRatios {
   }
 
   private static Measurement how(Cell cell, Cell other, int forks) {
-    return LatencyReporter.loads(cell.name(), forks).comparing(other.name());
+    return LatencyAnalysis.loads(cell.name(), forks).comparing(other.name());
   }
 
   private List<Series> baseline(String name) {

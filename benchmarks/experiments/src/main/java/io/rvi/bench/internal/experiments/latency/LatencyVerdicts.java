@@ -115,7 +115,7 @@ public final class LatencyVerdicts {
             ? FewRepetitions.compare(own, other, plan.seed())
             : Comparison.of(own, other, Comparison.DEFAULT_BAND, plan.seed());
     Optional<Comparison> paired =
-        against.equals(ITSELF) || !id.metric().equals(LatencyReporter.P50)
+        against.equals(ITSELF) || !id.metric().equals(LatencyAnalysis.P50)
             ? Optional.empty()
             : paired(id.cell(), against + conditions(id))
                 .map(ratio -> new Comparison(ratio, unpaired.band(), unpaired.a12()));
@@ -196,7 +196,7 @@ public final class LatencyVerdicts {
             ratio ->
                 new Problem(
                     Severity.DEGRADED,
-                    new Problem.Scope(LatencyReporter.NAME, ratio.cell(), "", true),
+                    new Problem.Scope(LatencyAnalysis.NAME, ratio.cell(), "", true),
                     null,
                     "NOISE",
                     (ratio.cell() + ": NOISE: half of its repetitions are " + verdict(ratio))
@@ -234,7 +234,7 @@ public final class LatencyVerdicts {
   }
 
   private static Measurement how(Ratio ratio) {
-    Measurement how = LatencyReporter.loads(ratio.cell(), ratio.forks());
+    Measurement how = LatencyAnalysis.loads(ratio.cell(), ratio.forks());
     cells(FigureId.parse(ratio.id())).stream()
         .filter(cell -> !cell.equals(ratio.cell()))
         .forEach(how::comparing);

@@ -54,7 +54,7 @@ final class PercentileFigures {
       for (Map.Entry<Double, Value> one : values(run, level, cell.name()).entrySet()) {
         String id = new LatencyIds(level).percentile(cell.name(), one.getKey()).toString();
         figures.add(
-            LatencyReporter.loads(cell.name(), repetitions, level)
+            LatencyAnalysis.loads(cell.name(), repetitions, level)
                 .pooledOver(one.getValue().pooled())
                 .statistic(Figures.cite(id, one.getValue().figure()), meaning(one.getKey())));
       }
@@ -84,7 +84,7 @@ final class PercentileFigures {
     List<LoadTimes> forks = new ArrayList<>();
     for (CellFinding finding : run.findings().cells()) {
       if (finding.cell().equals(cell) && finding.load(level) != null) {
-        String name = RawCheck.directory(cell, finding.fork()) + LatencyReporter.file(level);
+        String name = RawCheck.directory(cell, finding.fork()) + LatencyAnalysis.file(level);
         forks.add(
             level.isLong(run.plan())
                 ? IntervalTimes.appends(run.path(name + IntervalTimes.EXTENSION))

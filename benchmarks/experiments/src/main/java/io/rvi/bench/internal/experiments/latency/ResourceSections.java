@@ -32,7 +32,7 @@ final class ResourceSections {
             .described(
                 run.rows(BytesRow.class, BytesRow::of),
                 row ->
-                    Measurement.ofLoads(LatencyReporter.NAME, row.cell(), row.stored().forks())));
+                    Measurement.ofLoads(LatencyAnalysis.NAME, row.cell(), row.stored().forks())));
     figures.addAll(
         ProcessorRow.columns()
             .described(

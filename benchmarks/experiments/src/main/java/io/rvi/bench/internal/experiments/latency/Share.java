@@ -34,7 +34,7 @@ record Share(Cell cell, Figure own, Figure baseline) {
   /** A kind of share: its metric name in figure ids, and its title and explanation in reports. */
   record Kind(String metric, String title, String meaning) {
     private CitedFigure own(Share share) {
-      return Figures.cite(LatencyReporter.NAME + "/" + share.cell.name() + "/" + metric, share.own);
+      return Figures.cite(LatencyAnalysis.NAME + "/" + share.cell.name() + "/" + metric, share.own);
     }
 
     private CitedFigure baseline(Share share) {
@@ -45,10 +45,10 @@ record Share(Cell cell, Figure own, Figure baseline) {
       List<DescribedFigure> figures = new ArrayList<>();
       for (Share share : shares) {
         String cell = share.cell.name();
-        figures.add(LatencyReporter.loads(cell, share.own.forks()).statistic(own(share), meaning));
+        figures.add(LatencyAnalysis.loads(cell, share.own.forks()).statistic(own(share), meaning));
         if (share.baseline.value() != null) {
           figures.add(
-              LatencyReporter.loads(cell, share.baseline.forks())
+              LatencyAnalysis.loads(cell, share.baseline.forks())
                   .asBaseline()
                   .statistic(baseline(share), meaning));
         }

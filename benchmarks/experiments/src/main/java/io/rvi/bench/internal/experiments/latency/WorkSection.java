@@ -94,7 +94,7 @@ final class WorkSection {
    * of each flush class.
    */
   static Measurement ofProcesses(RunData run, String cell, int forks) {
-    Measurement how = Measurement.ofLoads(LatencyReporter.NAME, cell, forks);
+    Measurement how = Measurement.ofLoads(LatencyAnalysis.NAME, cell, forks);
     return Pairing.applies(run.plan()) && new SharedClusters(run.plan()).mixFlushClasses()
         ? how.under("idle nodes of the other flush classes in the same processes")
         : how;

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Injects one failure after another under load, and times the stall after each. */
-public final class OutageExperiment extends OutageReporter implements Experiment {
+public final class OutageExperiment extends OutageAnalysis implements Experiment {
   public static final Setting<Integer> TRIALS =
       KeyChecks.range(
           "outageTrials",

@@ -66,7 +66,7 @@ final class OutageRun {
       try {
         for (OutageEvent event : step.events()) {
           Replacements replacements =
-              new Replacements(context, step, OutageReporter.NAME, step.cell(), event.label());
+              new Replacements(context, step, OutageAnalysis.NAME, step.cell(), event.label());
           trials.add(session.trial(event, replacements::replace));
         }
       } finally {

@@ -40,7 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Raises the offered rate until the cluster no longer sustains it. */
-public final class RateExperiment extends RateReporter implements Experiment {
+public final class RateExperiment extends RateAnalysis implements Experiment {
   /**
    * The limits of an offered rate. Lower rates give too few samples for a percentile, and higher
    * ones exceed what a single sender can offer.

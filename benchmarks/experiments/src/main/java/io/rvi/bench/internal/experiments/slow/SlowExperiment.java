@@ -43,7 +43,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Delays, pauses or partitions followers under load while no node dies. */
-public final class SlowExperiment extends SlowReporter implements Experiment {
+public final class SlowExperiment extends SlowAnalysis implements Experiment {
   public static final Setting<List<Duration>> DELAYS =
       new Setting<>(
           "slowDelays",

@@ -71,7 +71,7 @@ public final class SlowRatios {
   private static void add(RatioTable table, RunData run, Cell cell, Cell other, SlowLevel level) {
     table.add(
         new RatioTable.Terms(
-            SlowReporter.NAME
+            SlowAnalysis.NAME
                 + "/"
                 + cell.name()
                 + "/"
@@ -85,7 +85,7 @@ public final class SlowRatios {
         series(run, cell, level),
         series(run, other, level),
         forks ->
-            Measurement.ofTrials(SlowReporter.NAME, cell.name(), forks)
+            Measurement.ofTrials(SlowAnalysis.NAME, cell.name(), forks)
                 .comparing(other.name())
                 .part(level.label())
                 .atLevel(level.condition())

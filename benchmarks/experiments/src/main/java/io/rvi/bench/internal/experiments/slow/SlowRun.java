@@ -222,7 +222,7 @@ public final class SlowRun implements PairedGroup.Member {
       LoadedCluster running = Objects.requireNonNull(loaded);
       running.release();
       Replacements replacements =
-          new Replacements(context, place, SlowReporter.NAME, step.cell(), level.label());
+          new Replacements(context, place, SlowAnalysis.NAME, step.cell(), level.label());
       Made attempt;
       do {
         attempt = make(level, running, Objects.requireNonNull(scene));

@@ -54,7 +54,7 @@ record WindowSplit(Cell cell, SlowRow configured, SlowRow matched) {
 
   static Cell matchedCell(Plan plan, SlowRow row) {
     return plan.extras().stream()
-        .filter(trial -> trial.experiment().equals(SlowReporter.NAME))
+        .filter(trial -> trial.experiment().equals(SlowAnalysis.NAME))
         .map(Plan.Extra::cell)
         .filter(one -> one.name().equals(row.cell()))
         .findFirst()

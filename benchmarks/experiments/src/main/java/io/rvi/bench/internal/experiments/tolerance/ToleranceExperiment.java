@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Counts the crashes and disk losses that each cell of the grid tolerates. */
-public final class ToleranceExperiment extends ToleranceReporter implements Experiment {
+public final class ToleranceExperiment extends ToleranceAnalysis implements Experiment {
 
   public static final Setting<Boolean> CRASHES =
       Setting.of(

@@ -95,7 +95,7 @@ final class ForkMarksTest {
 
   private RunVerdict verdict() {
     RunVerdict verdict = new RunVerdict();
-    JmhReporter.judge(results(), Losses.NONE, verdict);
+    JmhAnalysis.judge(results(), Losses.NONE, verdict);
     return verdict;
   }
 

@@ -406,7 +406,7 @@ final class JmhResultsTest {
     ObjectNode entry = timed("avgt", "us/op", 5).put("measurementIterations", 2);
     RunVerdict verdict = new RunVerdict();
 
-    JmhReporter.judge(
+    JmhAnalysis.judge(
         new JmhResults(List.of(APPENDS), Json.object().arrayNode().add(entry)),
         Losses.NONE,
         verdict);
@@ -421,7 +421,7 @@ final class JmhResultsTest {
     List<String> cells = List.of(Losses.name(directory, ISR.name()), Losses.name("Other-1", "any"));
     RunVerdict verdict = new RunVerdict();
 
-    JmhReporter.judge(results, new Losses(Losses.VERSION, cells), verdict);
+    JmhAnalysis.judge(results, new Losses(Losses.VERSION, cells), verdict);
 
     assertThat(verdict.problems())
         .map(problem -> tuple(problem.severity(), problem.scope().cell()))

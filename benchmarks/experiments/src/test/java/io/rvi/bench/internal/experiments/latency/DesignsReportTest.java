@@ -187,7 +187,7 @@ final class DesignsReportTest {
 
     assertThat(verdict().validity()).isEqualTo(Validity.DEGRADED);
     assertThat(verdict().problems())
-        .allMatch(problem -> problem.scope().part().equals(LatencyReporter.HIGH_RATE))
+        .allMatch(problem -> problem.scope().part().equals(LatencyAnalysis.HIGH_RATE))
         .map(Problem::mark)
         .containsExactly(Mark.CPU_STARVED, Mark.SATURATED, Mark.NOT_STEADY);
   }
@@ -307,7 +307,7 @@ final class DesignsReportTest {
     Arrays.stream(timesNs).forEach(ns -> text.append("1000,0,").append(ns).append(",committed\n"));
     try (OutputStream out =
         new GZIPOutputStream(
-            Files.newOutputStream(raw.resolve(LatencyReporter.file(level) + ".csv.gz")))) {
+            Files.newOutputStream(raw.resolve(LatencyAnalysis.file(level) + ".csv.gz")))) {
       out.write(text.toString().getBytes(UTF_8));
     }
     int each = appends / ROUNDS;

@@ -127,7 +127,7 @@ class OutageTimingTest {
 
   private static List<String> complaints(OperationLog log, OutageFinding.Gap gap, int rules) {
     Shape shape = Shape.builder(1).lossRecords(0).build();
-    return OutageReporter.checkGaps(
+    return OutageAnalysis.checkGaps(
         IntStream.range(0, log.size()).mapToLong(log::endedNs).sorted().toArray(),
         List.of(
             new OutageFinding.Trial(OutageEvent.NONE, "none", "", null, false, TIMES, gap, null)),

@@ -12,8 +12,8 @@ import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RecordedEnvironment;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.tools.attach.input.AttachConfig;
+import io.rvi.bench.internal.tools.attach.report.AttachAnalysis;
 import io.rvi.bench.internal.tools.attach.report.AttachPlan;
-import io.rvi.bench.internal.tools.attach.report.AttachReporter;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
@@ -39,7 +39,7 @@ final class AttachBundle implements RawPlace {
     this.config = config;
     Plan plan =
         Planner.plan(
-            Plan.builder(AttachReporter.NAME)
+            Plan.builder(AttachAnalysis.NAME)
                 .seed(config.seed())
                 .repetitions(Math.max(1, config.repetitions()))
                 .shape(config.shape()));

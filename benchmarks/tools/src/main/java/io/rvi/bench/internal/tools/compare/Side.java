@@ -14,7 +14,7 @@ import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Meanings;
-import io.rvi.bench.internal.tools.attach.report.AttachReporter;
+import io.rvi.bench.internal.tools.attach.report.AttachAnalysis;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -40,7 +40,7 @@ final class Side {
     this.figures =
         new FigureIndex(
             StoredReport.figuresOrStored(bundle).stream()
-                .filter(one -> !isAttached || one.id().experiment().equals(AttachReporter.NAME))
+                .filter(one -> !isAttached || one.id().experiment().equals(AttachAnalysis.NAME))
                 .toList());
     this.meanings = Upgrade.meanings(bundle);
     if (bundle.has(RunFiles.FINDINGS)) {

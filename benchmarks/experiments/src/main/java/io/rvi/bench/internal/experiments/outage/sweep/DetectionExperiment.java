@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * Sweeps {@code failureDetection} over several values. A shorter detection time shortens outages,
  * but causes more pauses to be mistaken for failures.
  */
-public final class DetectionExperiment extends SweepReporter implements Experiment {
+public final class DetectionExperiment extends DetectionAnalysis implements Experiment {
 
   static final Setting<List<Duration>> TIMES =
       new Setting<>(
@@ -46,7 +46,7 @@ public final class DetectionExperiment extends SweepReporter implements Experime
 
   static final Setting<Duration> PAUSE =
       new Setting<>(
-          SweepReporter.PAUSE_KEY,
+          DetectionAnalysis.PAUSE_KEY,
           SettingType.DURATION,
           "300ms",
           "How long the detection experiment pauses a healthy node.",
@@ -54,7 +54,7 @@ public final class DetectionExperiment extends SweepReporter implements Experime
 
   static final Setting<Integer> PAUSES =
       KeyChecks.range(
-          SweepReporter.PAUSES_KEY,
+          DetectionAnalysis.PAUSES_KEY,
           15,
           1,
           1_000,
@@ -127,7 +127,7 @@ public final class DetectionExperiment extends SweepReporter implements Experime
     List<Integer> counts = config.value(OutageExperiment.REPLICAS);
     if (counts.contains(1)) {
       throw config.refusal(
-          OutageExperiment.REPLICAS, "must be 2 or more for experiment " + SweepReporter.NAME);
+          OutageExperiment.REPLICAS, "must be 2 or more for experiment " + DetectionAnalysis.NAME);
     }
     SweepRun.Spec spec =
         new SweepRun.Spec(

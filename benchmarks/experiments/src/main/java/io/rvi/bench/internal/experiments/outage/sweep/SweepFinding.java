@@ -64,6 +64,6 @@ public record SweepFinding(String cell, int fork, long seed, long pauseMs, List<
 
   /** Returns the name prefix of the raw files for one detection time. */
   public static String files(long detectionMs) {
-    return SweepReporter.NAME + "." + detectionMs + "ms";
+    return DetectionAnalysis.NAME + "." + detectionMs + "ms";
   }
 }

@@ -105,7 +105,7 @@ final class SweepRun {
         }
         for (Role role : shuffled(spec.kills())) {
           Replacements replacements =
-              new Replacements(context, step, SweepReporter.NAME, cell, role.kill.label());
+              new Replacements(context, step, DetectionAnalysis.NAME, cell, role.kill.label());
           kills.add(session.trial(role.kill, replacements::replace));
         }
       } finally {

@@ -75,7 +75,7 @@ final class SweepTest {
   private static CitedFigure figure(List<SweepFinding> found, String metric) {
     return new FigureIndex(
             DescribedFigure.figures(
-                SweepReporter.figures(SweepRow.of(found, new TrialMeans(1, true)))))
+                DetectionAnalysis.figures(SweepRow.of(found, new TrialMeans(1, true)))))
         .find(new FigureId("detection", CELL.name(), metric))
         .orElseThrow();
   }
@@ -114,12 +114,12 @@ final class SweepTest {
     Level failed = new Level(400, List.of(), List.of(), null, "did not start");
     Level alarmed = level(400, 400, 500, 1);
 
-    assertThat(figure(twice(clean, longest), SweepReporter.SHORTEST).value()).isEqualTo(200);
-    assertThat(figure(twice(clean, alarmed, longest), SweepReporter.SHORTEST).value())
+    assertThat(figure(twice(clean, longest), DetectionAnalysis.SHORTEST).value()).isEqualTo(200);
+    assertThat(figure(twice(clean, alarmed, longest), DetectionAnalysis.SHORTEST).value())
         .isEqualTo(900);
-    assertThat(figure(twice(clean, failed, longest), SweepReporter.SHORTEST).value())
+    assertThat(figure(twice(clean, failed, longest), DetectionAnalysis.SHORTEST).value())
         .isEqualTo(900);
-    assertThat(figure(twice(clean, alarmed), SweepReporter.SHORTEST).value()).isNull();
+    assertThat(figure(twice(clean, alarmed), DetectionAnalysis.SHORTEST).value()).isNull();
   }
 
   @ParameterizedTest

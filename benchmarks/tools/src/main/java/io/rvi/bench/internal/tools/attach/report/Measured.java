@@ -43,7 +43,7 @@ record Measured(RunData run, AttachPlan plan, AttachPlan.Target target, TargetFi
 
   /** Returns the prefix of the ids of this target's figures. */
   String prefix() {
-    return AttachReporter.NAME + "/" + name() + "/";
+    return AttachAnalysis.NAME + "/" + name() + "/";
   }
 
   /** Returns the path within the bundle of a raw file that belongs to one repetition or trial. */
@@ -57,12 +57,12 @@ record Measured(RunData run, AttachPlan plan, AttachPlan.Target target, TargetFi
 
   /** Describes the measurement that consists of this target's repetitions of the steady load. */
   Measurement loads() {
-    return onCluster(Measurement.ofLoads(AttachReporter.NAME, name(), found.loads().size()));
+    return onCluster(Measurement.ofLoads(AttachAnalysis.NAME, name(), found.loads().size()));
   }
 
   /** Describes a measurement that consists of {@code count} trials under the steady load. */
   Measurement trials(long count) {
-    return onCluster(Measurement.ofTrials(AttachReporter.NAME, name(), count).atPlannedRate());
+    return onCluster(Measurement.ofTrials(AttachAnalysis.NAME, name(), count).atPlannedRate());
   }
 
   private Measurement onCluster(Measurement how) {

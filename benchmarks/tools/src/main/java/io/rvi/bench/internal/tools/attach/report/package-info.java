@@ -1,6 +1,6 @@
 /**
  * Defines the data that {@code rvi attach} stores, and derives its figures and report. Start with
- * {@code AttachReporter}.
+ * {@code AttachAnalysis}.
  */
 @NullMarked
 package io.rvi.bench.internal.tools.attach.report;

@@ -46,7 +46,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Judges and reports append latency, throughput and the resources that appends use. */
-public abstract class LatencyReporter implements Analysis {
+public abstract class LatencyAnalysis implements Analysis {
   /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "latency";
 
@@ -60,7 +60,7 @@ public abstract class LatencyReporter implements Analysis {
 
   /** Returns the base name, without extension, of the files that hold a load level's operations. */
   public static String file(LoadLevel level) {
-    return level == LoadLevel.BASE ? NAME : NAME + "." + LatencyReporter.HIGH_RATE;
+    return level == LoadLevel.BASE ? NAME : NAME + "." + LatencyAnalysis.HIGH_RATE;
   }
 
   /** Returns the file name prefix of a load level's pause logs. */
@@ -116,7 +116,7 @@ public abstract class LatencyReporter implements Analysis {
       return;
     }
     String where = cell.name() + " at " + Measurement.rate(loads.get(0).targetPerSecond());
-    CellVerdict own = verdict.cell(name(), cell.name(), where).part(LatencyReporter.HIGH_RATE);
+    CellVerdict own = verdict.cell(name(), cell.name(), where).part(LatencyAnalysis.HIGH_RATE);
     own.addAudits(loads, "repetitions");
     loads.forEach(own::addConsumers);
     List<Mark> marks = new LoadFigures(run.plan()).percentile(loads, LoadFinding::p50).marks();
@@ -170,7 +170,7 @@ public abstract class LatencyReporter implements Analysis {
                 Figures.cite(NAME + cell + "append.achieved", load.achievedPerSecond()),
                 "Appends committed per second under the open loop."),
         how.get()
-            .load(LatencyReporter::fullSpeed)
+            .load(LatencyAnalysis::fullSpeed)
             .statistic(
                 Figures.cite("throughput" + cell + "append.saturation", load.throughput()),
                 "Appends committed per second in a burst with a full pipeline."),
@@ -284,7 +284,7 @@ public abstract class LatencyReporter implements Analysis {
   public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
     Shape shape = plan.shape();
     return LoadLevel.of(plan).stream()
-        .filter(level -> LatencyReporter.file(level).equals(name))
+        .filter(level -> LatencyAnalysis.file(level).equals(name))
         .findFirst()
         .map(
             level ->
@@ -310,14 +310,14 @@ public abstract class LatencyReporter implements Analysis {
       for (LoadLevel level : LoadLevel.values()) {
         LoadFinding load = finding.load(level);
         if (load != null && level.isLong(run.plan())) {
-          check.longLoad(raw + LatencyReporter.file(level), load);
+          check.longLoad(raw + LatencyAnalysis.file(level), load);
         } else if (load != null) {
           long warmUpNs = run.plan().shape().warmUp().toNanos();
           check.file(
-              raw + LatencyReporter.file(level) + ".csv.gz",
+              raw + LatencyAnalysis.file(level) + ".csv.gz",
               file -> check.load(OperationTimes.read(file, warmUpNs), load));
-          check.endToEnd(raw + LatencyReporter.file(level), load, warmUpNs);
-          check.pauses(raw + LatencyReporter.pauseLogs(level), load);
+          check.endToEnd(raw + LatencyAnalysis.file(level), load, warmUpNs);
+          check.pauses(raw + LatencyAnalysis.pauseLogs(level), load);
         }
       }
       if (!hasPlannedHighRate(run.plan(), finding)) {

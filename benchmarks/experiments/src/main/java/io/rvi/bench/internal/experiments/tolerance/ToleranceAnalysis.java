@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Predicts, judges and reports the crashes and disk losses that each cell tolerates, and the cost
  * of that tolerance.
  */
-public abstract class ToleranceReporter implements Analysis {
+public abstract class ToleranceAnalysis implements Analysis {
   /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "tolerance";
 

@@ -30,7 +30,7 @@ import java.util.TreeMap;
  * Judges and reports the effects of slow followers, pauses and a cut link. The code calls each such
  * slowdown a level.
  */
-public abstract class SlowReporter implements Analysis {
+public abstract class SlowAnalysis implements Analysis {
   /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "slow";
 
@@ -87,7 +87,7 @@ public abstract class SlowReporter implements Analysis {
     // The trials with matched windows give all backends the same large in-flight limits, and only
     // help to explain the main trials. Their warning marks and void results therefore affect only
     // their figures, and not the run's verdict.
-    for (SlowFinding found : SlowReporter.matched(run)) {
+    for (SlowFinding found : SlowAnalysis.matched(run)) {
       String where = "slow, " + found.cell() + ", matched windows, cluster " + (found.fork() + 1);
       verdict.cell(name(), found.cell(), where).addTrial(found.failure(), found.audit());
     }

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 /**
  * Judges and reports the acknowledged records that were lost to power losses and unsafe settings.
  */
-public abstract class DurabilityReporter implements Analysis {
+public abstract class DurabilityAnalysis implements Analysis {
   /** The experiment's name in the configuration key {@code experiment}. */
   public static final String NAME = "durability";
 
@@ -160,7 +160,7 @@ public abstract class DurabilityReporter implements Analysis {
               + Scenarios.describe(plan.writeBack())
               + ").");
     }
-    if (CellFilter.cells(run.plan()).anyMatch(DurabilityReporter::hasOfflinePolicy)) {
+    if (CellFilter.cells(run.plan()).anyMatch(DurabilityAnalysis::hasOfflinePolicy)) {
       notes.add(
           "To accept a loss after which rvi's ISR stays offline, restart it with"
               + " unclean.leader.election.enable=true.");

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Judges the histories that were recorded under a fault schedule, and reports each fault. */
-public abstract class FaultsReporter implements Analysis {
+public abstract class FaultsAnalysis implements Analysis {
   /** The experiment's name in the configuration key {@code experiment}. */
   public static final String NAME = "faults";
 

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.experiments.outage.sweep;
 
-import static io.rvi.bench.internal.experiments.outage.sweep.SweepReporter.NAME;
+import static io.rvi.bench.internal.experiments.outage.sweep.DetectionAnalysis.NAME;
 
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.OutageFinding;
@@ -10,7 +10,7 @@ import io.rvi.bench.internal.documents.Column;
 import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Section;
-import io.rvi.bench.internal.experiments.outage.OutageReporter;
+import io.rvi.bench.internal.experiments.outage.OutageAnalysis;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Level;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Pause;
 import io.rvi.bench.internal.figures.RunData;
@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Judges and reports the trials at each detection time. */
-public abstract class SweepReporter implements Analysis {
+public abstract class DetectionAnalysis implements Analysis {
   public static final String NAME = "detection";
 
   public static final String PAUSE_KEY = "detectionPause";
@@ -104,7 +104,7 @@ public abstract class SweepReporter implements Analysis {
   }
 
   private static Columns<SweepRow> columns() {
-    Columns<SweepRow> c = new Columns<>(SweepReporter::prefix);
+    Columns<SweepRow> c = new Columns<>(DetectionAnalysis::prefix);
     c.about(
         row -> "the " + row.role().label() + ", failure detection " + row.detectionMs() + " ms");
     c.show("cell", SweepRow::cell).csv("cell");
@@ -199,7 +199,9 @@ public abstract class SweepReporter implements Analysis {
   }
 
   private static Measurement how(String cell, int trials, int clusters) {
-    return Measurement.ofTrials(NAME, cell, trials).onClusters(clusters).load(SweepReporter::load);
+    return Measurement.ofTrials(NAME, cell, trials)
+        .onClusters(clusters)
+        .load(DetectionAnalysis::load);
   }
 
   private static String load(RunData run) {
@@ -303,9 +305,9 @@ public abstract class SweepReporter implements Analysis {
 
   private static List<String> checkGaps(long[] acksNs, Level level, Plan plan) {
     List<String> complaints =
-        new ArrayList<>(OutageReporter.checkGaps(acksNs, level.kills(), plan));
+        new ArrayList<>(OutageAnalysis.checkGaps(acksNs, level.kills(), plan));
     for (Pause pause : level.pauses()) {
-      long again = OutageReporter.longestGapNs(acksNs, pause.pausedNs(), pause.watchedNs());
+      long again = OutageAnalysis.longestGapNs(acksNs, pause.pausedNs(), pause.watchedNs());
       String complaint = "the stall around a pause is " + again + " ns, not " + pause.stallNs();
       complaints.addAll(RawCheck.expect(again == pause.stallNs(), complaint));
     }

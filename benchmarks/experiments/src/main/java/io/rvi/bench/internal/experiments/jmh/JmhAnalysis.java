@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Judges and reports the scores of JMH benchmarks. */
-public abstract class JmhReporter implements Analysis {
+public abstract class JmhAnalysis implements Analysis {
   /**
    * The experiment's name. It cannot be {@code jmh}, which is already a command and a configuration
    * key.
@@ -208,7 +208,7 @@ public abstract class JmhReporter implements Analysis {
 
     Measurement how =
         Measurement.ofTrials(
-                JmhReporter.NAME, score.cell().name(), Math.max(1, score.figure().forks()))
+                JmhAnalysis.NAME, score.cell().name(), Math.max(1, score.figure().forks()))
             .onClusters(Math.min(score.entry().forks(), Math.max(1, score.figure().forks())))
             .pooledOver(pooledOperations)
             .on(score.cell())

@@ -40,7 +40,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Judges and reports latency against offered rate, and the highest rate sustained. */
-public abstract class RateReporter implements Analysis {
+public abstract class RateAnalysis implements Analysis {
   /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "rate";
 
@@ -161,7 +161,7 @@ public abstract class RateReporter implements Analysis {
   /** Returns the figures of a rate table. */
   public static List<DescribedFigure> figures(RateTable table) {
     List<DescribedFigure> figures =
-        new ArrayList<>(RateColumns.rates(table).described(table.rows(), RateReporter::how));
+        new ArrayList<>(RateColumns.rates(table).described(table.rows(), RateAnalysis::how));
     Figure bound =
         Figure.of(table.latencyMaxMs(), "ms", 0).withRemark("as asked for, not measured");
     for (RateTable.Sustained one : table.sustained()) {

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * also reports the ratios between designs, and between baselines that wait for all followers or for
  * a majority. A design is a cell together with its limits on the requests in flight.
  */
-public abstract class DistanceReporter implements Analysis {
+public abstract class DistanceAnalysis implements Analysis {
   static final String AGAINST_MAJORITY = ".p50.against-majority";
 
   static final String JITTER = BaselineSpecs.CHOSEN_JITTER + " (sigma " + Distance.SIGMA + ")";
@@ -134,7 +134,7 @@ public abstract class DistanceReporter implements Analysis {
     }
 
     Measurement how(long forks) {
-      return DistanceReporter.how(spec.name(), beside, forks).asBaseline();
+      return DistanceAnalysis.how(spec.name(), beside, forks).asBaseline();
     }
   }
 
@@ -176,7 +176,7 @@ public abstract class DistanceReporter implements Analysis {
     Columns<DistanceFigures> c =
         new Columns<>(
             row -> NAME + "/" + row.cell().name() + "/" + row.design().part(row.distance()) + ".");
-    c.about(DistanceReporter::words);
+    c.about(DistanceAnalysis::words);
     c.show("cell", row -> row.design().name());
     c.show("added", row -> row.distance().added()).number();
     c.show("p50", DistanceFigures::p50).cite("p50").means("Median append latency.");
@@ -317,7 +317,7 @@ public abstract class DistanceReporter implements Analysis {
             baselines().described(eachRule(run), rule -> rule.how(rule.found().size())),
             ruleRatios(run).figures(),
             designRatios(run).figures(),
-            WindowShare.of(rows).stream().map(DistanceReporter::described).toList())
+            WindowShare.of(rows).stream().map(DistanceAnalysis::described).toList())
         .flatMap(List::stream)
         .toList();
   }

@@ -41,7 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Predicts, judges and reports how long writes stop after each type of event. */
-public abstract class OutageReporter implements Analysis {
+public abstract class OutageAnalysis implements Analysis {
   /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "outage";
 
@@ -86,7 +86,7 @@ public abstract class OutageReporter implements Analysis {
             .map(OutagePlan.Scope::cell)
             .filter(cell -> Predictions.tolerance(cell).writesResume() > 0)
             .filter(cell -> !cell.has(Cell.Trait.NOTICES_KILLS))
-            .map(OutageReporter::failover)
+            .map(OutageAnalysis::failover)
             .toList();
   }
 

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * Judges and reports what was measured on existing clusters, and reports their configuration.
  * Theory predicts nothing for these clusters.
  */
-public final class AttachReporter implements Analysis {
+public final class AttachAnalysis implements Analysis {
   public static final String NAME = "attach";
 
   private static final String NO_EVIDENCE =
@@ -230,7 +230,7 @@ public final class AttachReporter implements Analysis {
 
   @Override
   public List<String> sources(FigureId id) {
-    return id.experiment().equals(AttachReporter.NAME)
+    return id.experiment().equals(AttachAnalysis.NAME)
         ? List.of("raw/" + Pattern.quote(id.cell()) + "/.*")
         : List.of();
   }

@@ -39,7 +39,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Judges and reports latency, cross-zone traffic and stalls for each deployed configuration. */
-public abstract class DeploymentReporter implements Analysis {
+public abstract class DeploymentAnalysis implements Analysis {
   private static final String NAME = DeploymentPlan.NAME;
 
   @Override
@@ -254,10 +254,10 @@ public abstract class DeploymentReporter implements Analysis {
   @Override
   public List<DescribedFigure> figures(RunData run) {
     return Stream.of(
-            steady().described(DeploymentFigures.of(run), DeploymentReporter::loads),
+            steady().described(DeploymentFigures.of(run), DeploymentAnalysis::loads),
             ratios(run).figures(),
             endToEnd(run).figures(),
-            failures().described(failures(run), DeploymentReporter::trials),
+            failures().described(failures(run), DeploymentAnalysis::trials),
             losses()
                 .described(
                     failed(run),
