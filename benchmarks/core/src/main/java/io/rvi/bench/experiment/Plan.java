@@ -121,11 +121,6 @@ public record Plan(
     return toBuilder().differences(allowed).build();
   }
 
-  /** Whether this plan's rules version attaches marks to individual figures. */
-  public boolean marksFigures() {
-    return rules >= 2;
-  }
-
   /** Returns a copy of this plan with the given extra trials, which run after its steps. */
   public Plan withExtras(List<Extra> trials) {
     return toBuilder().extras(trials).build();

@@ -121,7 +121,9 @@ public final class EndToEnd {
     List<Mark> marks =
         rule.apply(loads.stream().map(load -> ConditionMarks.ofConditions(load, 0.99)).toList());
     return PooledPercentile.p99(received(loads), new LoadFigures(plan))
-        .map(p99 -> plan.marksFigures() && p99.value() != null ? p99.withMarks(marks) : p99);
+        .map(
+            p99 ->
+                Rules.of(plan).marksFigures() && p99.value() != null ? p99.withMarks(marks) : p99);
   }
 
   private List<Mark> unstoredMarks(List<LoadFinding> loads) {

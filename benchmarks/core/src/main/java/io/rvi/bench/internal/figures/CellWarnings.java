@@ -52,8 +52,8 @@ public final class CellWarnings {
     }
     List<LoadFinding> loads = CellFilter.found(findings, cell, CellFinding::load);
     missedRate(plan, loads).ifPresent(warnings::add);
-    warnings.addAll(ConditionMarks.of(loads, "repetitions", plan.marksFigures()));
-    if (!plan.marksFigures() && loads.stream().anyMatch(LoadFinding::unsteady)) {
+    warnings.addAll(ConditionMarks.of(loads, "repetitions", Rules.of(plan).marksFigures()));
+    if (!Rules.of(plan).marksFigures() && loads.stream().anyMatch(LoadFinding::unsteady)) {
       warnings.add(new Warning(Mark.NOT_STEADY));
     }
     // Among the marks of the high-rate load, only PROMISE_BROKEN applies to the whole cell. The

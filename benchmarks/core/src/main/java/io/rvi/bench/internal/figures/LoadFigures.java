@@ -24,7 +24,7 @@ import org.apache.commons.math3.stat.StatUtils;
  * too few samples.
  *
  * @param seed the seed of the bootstrap resampling
- * @param marksFigures see {@link Plan#marksFigures}
+ * @param marksFigures see {@link Rules#marksFigures}
  * @param forksNeeded the minimum number of repetitions for a median to get a confidence interval
  */
 public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
@@ -52,7 +52,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
 
   /** Creates an instance with a plan's seed and rules. */
   public LoadFigures(Plan plan) {
-    this(plan.seed(), plan.marksFigures(), forksNeeded(plan));
+    this(plan.seed(), Rules.of(plan).marksFigures(), forksNeeded(plan));
   }
 
   /**

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.internal.audit.Audits;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.internal.stored.samples.IntervalTimes;
 import io.rvi.bench.internal.stored.samples.LoadTimes;
 import io.rvi.bench.internal.stored.samples.OperationTimes;
@@ -146,7 +147,7 @@ public final class RawCheck {
     if (load.slices() != null && !times.matches(load.slices())) {
       return List.of("the slices in the findings do not match");
     }
-    if (run.plan().marksFigures() && load.unsteady() == times.isSteady()) {
+    if (Rules.of(run.plan()).marksFigures() && load.unsteady() == times.isSteady()) {
       return List.of("the drift recorded in the findings does not match");
     }
     return expect(
@@ -232,7 +233,7 @@ public final class RawCheck {
 
   private boolean latenessMatches(LoadTimes times, LoadFinding load, List<Percentile> all) {
     long lateNs = times.latenessNs(0.99);
-    if (run.plan().marksFigures()) {
+    if (Rules.of(run.plan()).marksFigures()) {
       return lateNs == load.latenessP99Ns()
           && load.senderLate() == all.stream().anyMatch(Percentile::senderLate)
           && all.stream()

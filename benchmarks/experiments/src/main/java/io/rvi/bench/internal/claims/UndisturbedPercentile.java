@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.internal.marks.ConditionMarks;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ public record UndisturbedPercentile(
         ? ""
         : ConditionMarks.warnings(conditions).stream()
             .filter(warning -> warning.mark() != Mark.SENDER_BUSY)
-            .filter(warning -> !plan.marksFigures() || marks.contains(warning.mark()))
+            .filter(warning -> !Rules.of(plan).marksFigures() || marks.contains(warning.mark()))
             .map(Warning::text)
             .collect(Collectors.joining("; "));
   }

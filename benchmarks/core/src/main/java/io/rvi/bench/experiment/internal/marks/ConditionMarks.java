@@ -75,7 +75,7 @@ public final class ConditionMarks {
    * Returns the warnings for a group of loads.
    *
    * @param what a plural noun for the loads, such as "repetitions"
-   * @param marksFigures the value of {@code Plan.marksFigures}. If it is false, the caller must
+   * @param marksFigures the value of {@code Rules.marksFigures}. If it is false, the caller must
    *     report latency drift itself
    */
   public static List<Warning> of(List<LoadFinding> loads, String what, boolean marksFigures) {

@@ -88,7 +88,8 @@ public final class BasisBuilder {
               case SPEED ->
                   how.traits.contains(trait) && isMeasured && isSpeed(described.figure().unit());
               case OWN_MARKS ->
-                  (how.traits.contains(trait) || isHaltedTime) && run.plan().marksFigures();
+                  (how.traits.contains(trait) || isHaltedTime)
+                      && Rules.of(run.plan()).marksFigures();
             };
     // The deviations come first, because a citation that is too long drops its last caveats.
     List<String> caveats = new ArrayList<>(deviations.labels(how.cells::contains));

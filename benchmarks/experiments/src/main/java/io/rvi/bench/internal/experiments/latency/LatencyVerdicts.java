@@ -17,6 +17,7 @@ import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.judgements.StoredValues;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Comparison;
 import io.rvi.bench.stats.Interval;
@@ -191,7 +192,7 @@ public final class LatencyVerdicts {
     return ratios.stream()
         .filter(ratio -> ratio.isNoise() && !isSuperseded())
         // A noisy tail percentile gets no verdict, but does not degrade the bundle.
-        .filter(ratio -> !plan.marksFigures() || ratio.percentile().equals("p50"))
+        .filter(ratio -> !Rules.of(plan).marksFigures() || ratio.percentile().equals("p50"))
         .map(
             ratio ->
                 new Problem(

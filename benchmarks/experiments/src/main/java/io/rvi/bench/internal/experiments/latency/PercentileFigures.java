@@ -13,6 +13,7 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.internal.stored.samples.IntervalTimes;
 import io.rvi.bench.internal.stored.samples.LoadTimes;
 import io.rvi.bench.internal.stored.samples.OperationTimes;
@@ -131,7 +132,7 @@ final class PercentileFigures {
       marks.add(loads.get(i).marks(percentile));
     }
     Figure median = new LoadFigures(plan).median(valuesNs, ns -> ns / 1e6, "ms");
-    return plan.marksFigures()
+    return Rules.of(plan).marksFigures()
         ? median.withMarks(Mark.ofMedian(marks)).withMarks(SliceMarks.ofTrend(loads))
         : median;
   }
