@@ -5,9 +5,9 @@
   <suppress checks="MissingJavadocType" files="/src/test/java/"/>
   <!-- Known violations in tests, by rule and file. Remove entries as they are fixed; add none. -->
   <suppress checks="MethodLength" files="(?x)/src/test/java/io/rvi/(
-    bench/check/CheckerTest)\.java$"/>
+    bench/history/CheckerTest)\.java$"/>
   <suppress checks="MissingJavadocMethod" files="(?x)/src/test/java/io/rvi/(
-    bench/cli/TakenPorts | bench/experiment/FlawedBackends)\.java$"/>
+    bench/cli/TakenPorts | bench/finding/FlawedBackends)\.java$"/>
   <suppress checks="ParameterNumber" files="(?x)/src/test/java/io/rvi/(
     bench/model/ModelTest)\.java$"/>
 </suppressions>

@@ -11,8 +11,8 @@
   <logger name="org.apache.curator" level="OFF"/>
   <logger name="org.apache.zookeeper.ClientCnxn" level="OFF"/>
   <!-- Says when clusters do not fit into memory together. -->
-  <logger name="io.rvi.bench.internal.trial.MemoryBudget" level="WARN"/>
+  <logger name="io.rvi.bench.trial.MemoryBudget" level="WARN"/>
   <!-- Says when a backend refuses appends, which may be hours before the run ends. -->
-  <logger name="io.rvi.bench.internal.trial.LoadTrial" level="WARN"/>
+  <logger name="io.rvi.bench.trial.LoadTrial" level="WARN"/>
   <root level="ERROR"><appender-ref ref="stderr"/></root>
 </configuration>

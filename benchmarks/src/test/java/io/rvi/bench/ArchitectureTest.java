@@ -14,15 +14,15 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.documents.Analysis;
-import io.rvi.bench.internal.documents.report.Metrics;
-import io.rvi.bench.internal.engine.Experiment;
-import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.baseline.BaselineSpec;
+import io.rvi.bench.baseline.RunningBaseline;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.load.floor.FloorSpec;
-import io.rvi.bench.load.floor.RunningFloor;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Rules;
+import io.rvi.bench.report.Analysis;
+import io.rvi.bench.report.Metrics;
+import io.rvi.bench.run.Experiment;
+import io.rvi.bench.run.Experiments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,15 +36,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.openjdk.jmh.annotations.Benchmark;
 
+/** The rules that the order of packages, which {@link PackageOrderTest} checks, does not imply. */
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = Sources.MainCode.class)
 final class ArchitectureTest {
   /** The shared packages that turn stored data into figures and documents. */
   private static final String[] ANALYSIS = {
-    "..bench.internal.stored..",
-    "..bench.internal.figures..",
-    "..bench.internal.judgements..",
-    "..bench.internal.documents..",
-    "..bench.internal.analysis.."
+    "..bench.figure",
+    "..bench.bundle",
+    "..bench.upgrade",
+    "..bench.analysis",
+    "..bench.verify",
+    "..bench.render",
+    "..bench.report"
   };
 
   @ArchTest
@@ -64,58 +67,30 @@ final class ArchitectureTest {
   static final ArchRule RESULTS_KNOW_NOTHING_OF_HOW_THEY_CAME_ABOUT =
       noClasses()
           .that()
-          .resideInAPackage("..bench.result")
+          .resideInAnyPackage("..bench.figure", "..bench.bundle")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
+              "..bench.fault",
+              "..bench.link",
+              "..bench.history",
+              "..bench.baseline",
+              "..bench.remote");
+
+  @ArchTest
+  static final ArchRule CLUSTERS_JUDGE_NOTHING =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "..bench.os",
+              "..bench.link",
+              "..bench.host",
+              "..bench.remote",
               "..bench.lab",
-              "..bench.lab.fault",
-              "..bench.lab.link",
-              "..bench.load..",
-              "..bench.check..",
-              "..bench.experiment",
-              "..bench.report..",
-              "..bench.config..",
-              "..internal.analysis..",
-              "..internal.engine..",
-              "..internal.experiments..",
-              "..internal.documents..",
-              "..bench.cli..");
-
-  @ArchTest
-  static final ArchRule EXPERIMENTS_ARE_FREE_OF_THEIR_SURFACES =
-      noClasses()
-          .that()
-          .resideInAnyPackage(
-              "..bench.lab..",
-              "..bench.load..",
-              "..bench.check..",
-              "..bench.stats..",
-              "..bench.model..",
-              "..bench.experiment")
+              "..bench.fault")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(
-              "..bench.config..", "..bench.result..", "..bench.report..", "..bench.cli..");
-
-  @ArchTest
-  static final ArchRule THE_LAB_KNOWS_NO_EXPERIMENT =
-      noClasses()
-          .that()
-          .resideInAPackage("..bench.lab..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "..bench.load..",
-              "..bench.check..",
-              "..bench.stats..",
-              "..bench.experiment..",
-              "..internal.engine",
-              "..internal.experiments..",
-              "..internal.trial..")
-          .orShould()
-          .dependOnClassesThat()
-          .resideInAnyPackage(ANALYSIS);
+          .resideInAnyPackage("..bench.stats", "..bench.model", "..bench.history");
 
   @ArchTest
   static final ArchRule STATISTICS_AND_MODEL_ARE_ARITHMETIC =
@@ -124,7 +99,7 @@ final class ArchitectureTest {
           .resideInAnyPackage("..bench.stats..", "..bench.model..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("..bench.lab..", "..bench.load..", "java.io..", "java.nio..");
+          .resideInAnyPackage("java.io..", "java.nio..");
 
   @ArchTest
   static final ArchRule NOBODY_BUT_THE_COMMAND_LINE_PARSES_IT =
@@ -165,24 +140,18 @@ final class ArchitectureTest {
           .haveModifier(JavaModifier.FINAL);
 
   @ArchTest
-  static final ArchRule SHARED_CODE_NAMES_NO_EXPERIMENT =
+  static final ArchRule COMMANDS_NAME_NO_EXPERIMENT =
       noClasses()
           .that()
           .resideInAnyPackage(
-              "..bench.cli..",
-              "..internal.engine..",
-              "..internal.trial..",
-              "..internal.backend..",
-              "..internal.tools.review..",
-              "..internal.tools.predict..")
-          .or()
-          .resideInAnyPackage(ANALYSIS)
+              "..bench.cli",
+              "..bench.terminal",
+              "..bench.doctor",
+              "..bench.review",
+              "..bench.predict")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(
-              "..internal.experiments..",
-              "..internal.claims..",
-              "..internal.tools.attach.report..");
+          .resideInAnyPackage("..bench.experiment..", "..bench.claims");
 
   /**
    * Checks that shared code contains no experiment's name. The test reads the sources, because
@@ -201,8 +170,7 @@ final class ArchitectureTest {
       if (type.isTopLevelClass()
           && !type.isEquivalentTo(Metrics.class)
           && !type.getPackageName()
-              .matches(
-                  ".*(internal.(experiments|claims|tools.attach.report|stored.legacy).*|jmh_generated)")) {
+              .matches(".*[.](experiment[.].*|claims|attach|upgrade|jmh_generated)")) {
         String source = Files.readString(Sources.file(type));
         names
             .matcher(source)
@@ -241,7 +209,7 @@ final class ArchitectureTest {
   static final ArchRule ENGINE_AND_CLI_USE_NO_EXPERIMENTS_DATA =
       noClasses()
           .that()
-          .resideInAnyPackage("..bench.cli..", "..internal.engine..", "..internal.analysis..")
+          .resideInAnyPackage("..bench.cli", "..bench.run", "..bench.terminal", "..bench.doctor")
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
@@ -277,7 +245,7 @@ final class ArchitectureTest {
         .filteredOn(
             call ->
                 call.matches(
-                    "(Lab|Cluster|ZooKeeperEnsemble|Fleet|FaultRunner|Floor|OpenLoop|ClosedLoop)\\..*|.*Backend\\.(startNode|connect|launch)"))
+                    "(Lab|Cluster|ZooKeeperEnsemble|Fleet|FaultRunner|RunningBaseline|OpenLoop|ClosedLoop)\\..*|.*Backend\\.(startNode|connect|launch)"))
         .containsOnly("Lab.backend", "Lab.backends");
   }
 
@@ -290,9 +258,7 @@ final class ArchitectureTest {
         all
             .that(
                 resideInAnyPackage(ANALYSIS)
-                    .or(resideInAnyPackage("..bench.report", "..bench.result"))
-                    .or(resideInAnyPackage("..tools.(review|predict|compare|export).."))
-                    .or(resideInAnyPackage("..internal.claims.."))
+                    .or(resideInAnyPackage("..bench.(claims|review|predict|compare|export)"))
                     .or(
                         assignableTo(Analysis.class)
                             .and(DescribedPredicate.not(assignableTo(Experiment.class)))))
@@ -316,61 +282,50 @@ final class ArchitectureTest {
   static final ArchRule THE_HARNESS_PASSES_ITS_TESTBED =
       noClasses()
           .that()
-          .resideInAnyPackage("..bench.cli..", "..bench.jmh..", "..bench.internal..")
+          .resideOutsideOfPackages("..bench.lab", "..bench.baseline")
           .should()
           .callMethod(Lab.class, "open", Path.class)
           .orShould()
           .callConstructor(
-              RunningFloor.class, FloorSpec.class, List.class, RunningFloor.Route.class);
+              RunningBaseline.class, BaselineSpec.class, List.class, RunningBaseline.Route.class);
 
   @ArchTest
   static final ArchRule EXPERIMENTS_ARE_INDEPENDENT =
       SlicesRuleDefinition.slices()
-          .matching("..internal.experiments.(*)..")
+          .matching("..bench.experiment.(*)")
           .should()
           .notDependOnEachOther();
-
-  @ArchTest
-  static final ArchRule INTERNAL_PACKAGES_FORM_NO_CYCLE =
-      SlicesRuleDefinition.slices()
-          .matching("..bench.(**)")
-          .that(
-              DescribedPredicate.describe(
-                  "are internal", slice -> slice.getNamePart(1).contains("internal")))
-          .should()
-          .beFreeOfCycles();
 
   @ArchTest
   static final ArchRule TRIALS_IGNORE_CONFIGURATION_AND_BUNDLES =
       noClasses()
           .that()
-          .haveNameMatching(".*internal.(trial.*|experiments.[a-z]+.[A-Za-z]+(Run|Trial|Cluster))")
+          .haveNameMatching(".*bench.(trial[.].*|experiment.[a-z]+.[A-Za-z]+(Run|Trial|Cluster))")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("..bench.config..", "..bench.result");
+          .haveNameMatching(
+              ".*bench[.](config[.].*|bundle[.](Bundle|Manifest|Index).*|figure[.](CitedFigure|FigureId|ResultId|Validity))");
 
   @ArchTest
   static final ArchRule DOCUMENTS_KNOW_NO_RUN =
       noClasses()
           .that()
-          .resideInAnyPackage("..documents.render..", "..stored.csv..")
+          .resideInAnyPackage("..bench.render")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "..bench.experiment..",
-              "..stored.plan..",
-              "..stored.samples..",
-              "..internal.figures..",
-              "..internal.judgements..",
-              "..internal.analysis..",
-              "..internal.engine..",
-              "..internal.trial..");
+              "..bench.plan",
+              "..bench.finding",
+              "..bench.bundle",
+              "..bench.upgrade",
+              "..bench.analysis",
+              "..bench.verify");
 
   @ArchTest
   static final ArchRule ONLY_THE_RENDERER_WRITES_HTML =
       noClasses()
           .that()
-          .resideOutsideOfPackage("..documents.render..")
+          .resideOutsideOfPackage("..bench.render")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.jsoup..");
@@ -379,9 +334,9 @@ final class ArchitectureTest {
   static final ArchRule RUN_DATA_RUNS_AND_ANALYSES_NOTHING =
       noClasses()
           .that()
-          .resideInAPackage("..bench.experiment")
+          .resideInAnyPackage("..bench.plan", "..bench.finding")
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
-              "java.util.concurrent.*|.*[.](Files|Cluster|ReplicatedLog|Floor|Bootstrap|ZeroEvents|LoadFigures)");
+              "java.util.concurrent.*|.*[.](Files|Cluster|ReplicatedLog|RunningBaseline|Bootstrap|ZeroEvents|LoadFigures)");
 }

@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.config.KeyNames;
 import io.rvi.bench.config.Preset;
-import io.rvi.bench.config.internal.KeyNames;
-import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.run.Experiments;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import java.util.List;

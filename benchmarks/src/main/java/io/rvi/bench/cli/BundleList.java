@@ -2,14 +2,14 @@ package io.rvi.bench.cli;
 
 import static io.rvi.bench.report.TextTable.Align.LEFT;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.internal.stored.Catalog;
-import io.rvi.bench.internal.stored.Integrity;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.Catalog;
+import io.rvi.bench.bundle.Integrity;
+import io.rvi.bench.bundle.Json;
 import io.rvi.bench.report.TextTable;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.terminal.ExitCode;
+import io.rvi.bench.terminal.Terminal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,14 +1,14 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.internal.stored.Catalog;
-import io.rvi.bench.internal.stored.Integrity;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.Catalog;
+import io.rvi.bench.bundle.Integrity;
+import io.rvi.bench.bundle.NoSuchBundleException;
+import io.rvi.bench.config.UserPaths;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.CliException;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.internal.stored.legacy.Upgrade;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.ResultId;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.figure.ResultId;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.terminal.CliException;
+import io.rvi.bench.terminal.ExitCode;
+import io.rvi.bench.terminal.Terminal;
+import io.rvi.bench.upgrade.Upgrade;
 import java.io.UncheckedIOException;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;

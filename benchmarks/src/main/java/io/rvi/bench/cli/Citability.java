@@ -1,18 +1,18 @@
 package io.rvi.bench.cli;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.DecisionTables;
+import io.rvi.bench.analysis.LoadFigures;
+import io.rvi.bench.analysis.Pairing;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.engine.Experiment;
-import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.figures.DecisionTables;
-import io.rvi.bench.internal.figures.LoadFigures;
-import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.run.Experiment;
+import io.rvi.bench.run.Experiments;
+import io.rvi.bench.run.PlannedRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,7 +92,7 @@ final class Citability {
     boolean hasSettings =
         run.config().assignments().stream()
             .anyMatch(one -> one.origin().isUsers() && !one.key().equals("preset"));
-    return hasSettings || run.plan().shape().measured().isZero()
+    return hasSettings || run.plan().loadSpec().measured().isZero()
         ? Optional.empty()
         : Optional.of(ShellCommand.of(List.of("jmh", "LatencyByReplicas", "-p", "seconds=4")));
   }
@@ -137,7 +137,7 @@ final class Citability {
       keys.put("outageFlush", "every");
     }
     keys.keySet().removeAll(given);
-    boolean hasLatency = !run.plan().shape().measured().isZero();
+    boolean hasLatency = !run.plan().loadSpec().measured().isZero();
     List<String> texts =
         new ArrayList<>(List.of(hasLatency ? "experiment=latency,outage" : "experiment=outage"));
     keys.forEach((key, value) -> texts.add(key + "=" + value));

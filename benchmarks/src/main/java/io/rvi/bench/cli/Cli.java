@@ -2,10 +2,10 @@ package io.rvi.bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.jmh.JmhCommand.Purpose;
+import io.rvi.bench.cli.jmh.JmhCommand.Purpose;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
+import io.rvi.bench.terminal.Terminal;
 import io.rvi.spi.BackendCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;

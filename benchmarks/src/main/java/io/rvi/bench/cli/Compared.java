@@ -1,11 +1,11 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.tools.compare.BundlePair;
-import io.rvi.bench.internal.tools.compare.BundlePair.Row;
-import io.rvi.bench.internal.tools.compare.Difference;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.compare.BundlePair;
+import io.rvi.bench.compare.BundlePair.Row;
+import io.rvi.bench.compare.Difference;
+import io.rvi.bench.figure.CitedFigure;
 import java.util.List;
 import java.util.Locale;
 

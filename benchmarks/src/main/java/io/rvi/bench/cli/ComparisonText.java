@@ -2,17 +2,17 @@ package io.rvi.bench.cli;
 
 import static io.rvi.bench.report.TextTable.Align.LEFT;
 
-import io.rvi.bench.internal.stored.meaning.CitingRule;
-import io.rvi.bench.internal.stored.meaning.Uncitable;
-import io.rvi.bench.internal.stored.meaning.UnitScale;
-import io.rvi.bench.internal.tools.compare.BundlePair.Row;
-import io.rvi.bench.internal.tools.compare.Difference;
-import io.rvi.bench.internal.tools.compare.Judgement;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.compare.BundlePair.Row;
+import io.rvi.bench.compare.Difference;
+import io.rvi.bench.compare.Judgement;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.CitingRule;
+import io.rvi.bench.figure.FigureId;
+import io.rvi.bench.figure.Uncitable;
+import io.rvi.bench.figure.UnitScale;
 import io.rvi.bench.report.TextTable;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Comparison;
 import java.util.ArrayList;
 import java.util.Collections;

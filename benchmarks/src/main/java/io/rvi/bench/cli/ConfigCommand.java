@@ -1,12 +1,12 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.EffectiveSettings;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.internal.EffectiveSettings;
-import io.rvi.bench.experiment.internal.cell.BackendSupport;
-import io.rvi.bench.internal.engine.ConfigJson;
+import io.rvi.bench.plan.BackendSupport;
+import io.rvi.bench.run.ConfigJson;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

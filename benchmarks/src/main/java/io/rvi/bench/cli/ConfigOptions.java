@@ -1,13 +1,13 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.internal.engine.RunConfigReader;
-import io.rvi.bench.internal.engine.resume.Journal;
+import io.rvi.bench.config.UserPaths;
+import io.rvi.bench.run.ResumeJournal;
+import io.rvi.bench.run.RunConfigReader;
+import io.rvi.bench.terminal.Context;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -92,7 +92,7 @@ final class ConfigOptions {
    * Reads the configuration of an interrupted run. Options on the current command line override the
    * stored ones.
    */
-  RunConfig read(Context context, Journal journal) {
+  RunConfig read(Context context, ResumeJournal journal) {
     Path stored = journal.input();
     if (file == null && Files.exists(stored)) {
       file = stored;

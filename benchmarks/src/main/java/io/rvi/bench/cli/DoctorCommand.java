@@ -1,12 +1,12 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.checks.PreflightChecks;
-import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.doctor.PreflightChecks;
+import io.rvi.bench.remote.Fleet;
+import io.rvi.bench.run.PlanDraft;
+import io.rvi.bench.run.PlannedRun;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

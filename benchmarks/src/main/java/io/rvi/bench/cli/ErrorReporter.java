@@ -1,14 +1,14 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.CliException;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.NoSuchBundleException;
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.lab.LabException;
-import io.rvi.bench.lab.internal.secret.Secrets;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.config.Problems;
+import io.rvi.bench.os.LabException;
+import io.rvi.bench.os.Secrets;
+import io.rvi.bench.terminal.CliException;
+import io.rvi.bench.terminal.ExitCode;
+import io.rvi.bench.terminal.Terminal;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.StartException;
 import java.io.PrintWriter;

@@ -1,17 +1,17 @@
 package io.rvi.bench.cli;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.config.ScenarioFile;
-import io.rvi.bench.internal.stored.RecordedConditions;
-import io.rvi.bench.internal.stored.meaning.MeasuredSystem;
-import io.rvi.bench.internal.tools.predict.Design;
-import io.rvi.bench.internal.tools.predict.Estimate;
-import io.rvi.bench.internal.tools.predict.LatencyModel;
-import io.rvi.bench.internal.tools.predict.Overhead;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.figure.MeasuredSystem;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.Scenario;
-import io.rvi.bench.result.BundleException;
+import io.rvi.bench.predict.Estimate;
+import io.rvi.bench.predict.LatencyModel;
+import io.rvi.bench.predict.ModelledDesign;
+import io.rvi.bench.predict.Overhead;
+import io.rvi.bench.predict.ScenarioFile;
 import io.rvi.bench.stats.Mark;
+import io.rvi.bench.upgrade.RecordedConditions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -73,7 +73,7 @@ record FittedLatency(
       int minInSync = scenario.minInSync().orElse(replicas / 2 + 1);
       List<Row> found =
           backends.stream()
-              .map(backend -> new Design(backend, replicas, minInSync, flush, 0))
+              .map(backend -> new ModelledDesign(backend, replicas, minInSync, flush, 0))
               .flatMap(design -> model.overhead(design).stream())
               .map(overhead -> row(overhead, scenario))
               .sorted(

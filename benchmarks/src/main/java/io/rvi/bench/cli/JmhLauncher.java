@@ -1,18 +1,18 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.cli.jmh.JmhCommand;
+import io.rvi.bench.cli.jmh.JmhCommand.Purpose;
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.internal.input.ShellWords;
-import io.rvi.bench.jmh.JmhCommand;
-import io.rvi.bench.jmh.JmhCommand.Purpose;
-import io.rvi.bench.result.BundleException;
+import io.rvi.bench.config.ShellWords;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
+import io.rvi.bench.terminal.Terminal;
 import java.io.IOException;
 import java.util.List;
 
 /** Runs JMH in this process, for both {@code rvi jmh} and {@code java -jar benchmarks.jar}. */
-public final class JmhLauncher {
+final class JmhLauncher {
   private final Context context;
 
   JmhLauncher(Context context) {

@@ -1,10 +1,10 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.internal.host.Linux;
-import io.rvi.bench.lab.internal.host.NativeLibraries;
+import io.rvi.bench.os.Linux;
+import io.rvi.bench.os.NativeLibraries;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.Terminal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.logging.Level;

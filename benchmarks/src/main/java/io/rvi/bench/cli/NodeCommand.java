@@ -1,11 +1,11 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.config.internal.ServerSpecs;
-import io.rvi.bench.config.internal.UserPaths;
+import io.rvi.bench.config.ServerSpecs;
+import io.rvi.bench.config.UserPaths;
 import io.rvi.bench.lab.ServerProcess;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.Terminal;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

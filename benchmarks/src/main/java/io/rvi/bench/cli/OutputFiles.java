@@ -1,10 +1,10 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.CliException;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.internal.stored.Places;
-import io.rvi.bench.lab.internal.host.Digests;
-import io.rvi.bench.result.BundleException;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.Places;
+import io.rvi.bench.os.Digests;
+import io.rvi.bench.terminal.CliException;
+import io.rvi.bench.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;

@@ -2,7 +2,7 @@ package io.rvi.bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rvi.bench.result.ResultId;
+import io.rvi.bench.figure.ResultId;
 import java.net.URLDecoder;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,15 +1,15 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.CliException;
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.internal.documents.report.ReportDocument;
-import io.rvi.bench.internal.stored.ResultsLayout;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleIndex;
+import io.rvi.bench.bundle.NoSuchBundleException;
+import io.rvi.bench.bundle.ResultsLayout;
 import io.rvi.bench.report.Renewal;
+import io.rvi.bench.report.ReportDocument;
 import io.rvi.bench.report.ReportFiles;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleIndex;
-import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.terminal.CliException;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

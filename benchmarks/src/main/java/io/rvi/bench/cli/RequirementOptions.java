@@ -1,13 +1,13 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.CliException;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.internal.stored.plan.Layouts;
-import io.rvi.bench.internal.tools.review.Load;
-import io.rvi.bench.internal.tools.review.Requirements;
-import io.rvi.bench.model.internal.Survival;
-import io.rvi.bench.model.internal.Survival.PowerLoss;
-import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import io.rvi.bench.model.Survival;
+import io.rvi.bench.model.Survival.PowerLoss;
+import io.rvi.bench.model.Survival.ZoneLoss;
+import io.rvi.bench.plan.Layouts;
+import io.rvi.bench.review.Load;
+import io.rvi.bench.review.Requirements;
+import io.rvi.bench.terminal.CliException;
+import io.rvi.bench.terminal.ExitCode;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.Collections;

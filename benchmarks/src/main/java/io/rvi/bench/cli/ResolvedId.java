@@ -1,11 +1,11 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.stored.Catalog;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.Catalog;
+import io.rvi.bench.bundle.NoSuchBundleException;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.report.StoredReport;
 import io.rvi.spi.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;

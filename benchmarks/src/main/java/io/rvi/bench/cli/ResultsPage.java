@@ -1,11 +1,11 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.analysis.PublishedReports;
-import io.rvi.bench.internal.stored.Catalog;
-import io.rvi.bench.internal.tools.review.Review;
-import io.rvi.bench.internal.tools.review.StoredReview;
-import io.rvi.bench.result.BundleIndex;
-import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.bundle.BundleIndex;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.Catalog;
+import io.rvi.bench.report.PublishedReports;
+import io.rvi.bench.review.Review;
+import io.rvi.bench.review.StoredReview;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,13 +1,13 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.engine.resume.Journal;
-import io.rvi.bench.internal.engine.resume.RunIdentity;
-import io.rvi.bench.internal.input.ShellWords;
-import io.rvi.bench.internal.stored.Places;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.NoSuchBundleException;
+import io.rvi.bench.bundle.Places;
+import io.rvi.bench.config.ShellWords;
+import io.rvi.bench.config.UserPaths;
+import io.rvi.bench.run.PlannedRun;
+import io.rvi.bench.run.ResumeJournal;
+import io.rvi.bench.run.RunIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class Resumption {
     Path place = Places.real(Path.of(name));
     if (Files.isRegularFile(place)) {
       for (Path bundle : new BundleShelf(place.resolve("..").normalize()).directories()) {
-        if (Journal.path(bundle).equals(place)) {
+        if (ResumeJournal.path(bundle).equals(place)) {
           return bundle;
         }
       }
@@ -41,7 +41,7 @@ final class Resumption {
     String interrupted =
         new BundleShelf(Path.of(name))
             .directories().stream()
-                .filter(bundle -> Files.isRegularFile(Journal.path(bundle)))
+                .filter(bundle -> Files.isRegularFile(ResumeJournal.path(bundle)))
                 .map(bundle -> "--resume " + ShellWords.quoted(bundle.toString()))
                 .collect(Collectors.joining(" or "));
     if (!interrupted.isEmpty()) {

@@ -1,14 +1,14 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.checks.PreflightChecks;
+import io.rvi.bench.bundle.NoSuchBundleException;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.engine.resume.Journal;
-import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.config.UserPaths;
+import io.rvi.bench.doctor.PreflightChecks;
+import io.rvi.bench.remote.Fleet;
+import io.rvi.bench.run.PlanDraft;
+import io.rvi.bench.run.PlannedRun;
+import io.rvi.bench.run.ResumeJournal;
+import io.rvi.bench.terminal.Context;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,12 +61,12 @@ final class RunCommand implements Callable<Integer> {
     }
     String root = Objects.requireNonNullElse(spec.findOption("--output").getValue(), "results");
     Path bundle = Resumption.bundle(resume, root, UserPaths.home(context.environment()));
-    try (Journal journal = Journal.open(bundle)) {
+    try (ResumeJournal journal = ResumeJournal.open(bundle)) {
       return run(options.read(context, journal), journal);
     }
   }
 
-  private int run(RunConfig config, @Nullable Journal interrupted)
+  private int run(RunConfig config, @Nullable ResumeJournal interrupted)
       throws IOException, StartException, InterruptedException, NoSuchBundleException {
     PlannedRun planned = PlanDraft.plan(config);
     Fleet fleet = RunHosts.connect(planned, context);

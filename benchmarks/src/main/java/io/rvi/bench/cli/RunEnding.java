@@ -1,17 +1,17 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.RunProgress;
-import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.documents.render.TextRenderer;
-import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.render.TextRenderer;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.report.RunReport;
+import io.rvi.bench.run.Experiments;
 import io.rvi.bench.stats.Mark;
+import io.rvi.bench.terminal.RunProgress;
+import io.rvi.bench.terminal.Terminal;
+import io.rvi.bench.verify.RunVerdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.checks.MemoryCheck;
+import io.rvi.bench.config.HostKeys;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.internal.HostKeys;
-import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.internal.engine.HostRoles;
-import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.lab.internal.agent.HostSpec;
-import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.config.UserPaths;
+import io.rvi.bench.doctor.MemoryCheck;
+import io.rvi.bench.remote.Fleet;
+import io.rvi.bench.remote.HostSpec;
+import io.rvi.bench.run.HostRoles;
+import io.rvi.bench.run.PlannedRun;
+import io.rvi.bench.terminal.Context;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,51 +1,51 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.CliException;
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.RunProgress;
-import io.rvi.bench.cli.internal.checks.MachineCheck;
+import io.rvi.bench.analysis.CellFilter;
+import io.rvi.bench.analysis.Figures;
+import io.rvi.bench.analysis.Pairing;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.NoSuchBundleException;
+import io.rvi.bench.bundle.RecordedEnvironment;
+import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
+import io.rvi.bench.config.ResumeFile;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.internal.ResumeFile;
-import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.RunConditions;
-import io.rvi.bench.internal.engine.BundleSession;
-import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.engine.RunInputs;
-import io.rvi.bench.internal.engine.RunJudge;
-import io.rvi.bench.internal.engine.ServerConfigurations;
-import io.rvi.bench.internal.engine.StoredSettings;
-import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.TrialRunner;
-import io.rvi.bench.internal.engine.resume.Journal;
-import io.rvi.bench.internal.engine.resume.RunIdentity;
-import io.rvi.bench.internal.engine.survey.FleetRecord;
-import io.rvi.bench.internal.engine.survey.MachineSurvey;
-import io.rvi.bench.internal.figures.CellFilter;
-import io.rvi.bench.internal.figures.Pairing;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.judgements.RunVerdict;
-import io.rvi.bench.internal.stored.RecordedEnvironment;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.config.UserPaths;
+import io.rvi.bench.doctor.MachineCheck;
+import io.rvi.bench.figure.Severity;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.host.FsyncDelay;
+import io.rvi.bench.host.SimulatedDisk;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Testbed;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.lab.internal.Testbed;
-import io.rvi.bench.lab.internal.disk.FsyncDelay;
-import io.rvi.bench.lab.internal.disk.SimulatedDisk;
-import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.lab.internal.fleet.RemoteHost;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.remote.Fleet;
+import io.rvi.bench.remote.RemoteHost;
+import io.rvi.bench.report.RunConditions;
+import io.rvi.bench.run.BundleSession;
+import io.rvi.bench.run.FleetRecord;
+import io.rvi.bench.run.MachineSurvey;
+import io.rvi.bench.run.PlannedRun;
+import io.rvi.bench.run.ResumeJournal;
+import io.rvi.bench.run.RunIdentity;
+import io.rvi.bench.run.RunInputs;
+import io.rvi.bench.run.RunJudge;
+import io.rvi.bench.run.ServerConfigurations;
+import io.rvi.bench.run.StoredSettings;
+import io.rvi.bench.run.Trial;
+import io.rvi.bench.run.TrialRunner;
+import io.rvi.bench.terminal.CliException;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
+import io.rvi.bench.terminal.RunProgress;
+import io.rvi.bench.verify.RunVerdict;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -98,7 +98,7 @@ final class RunSession {
   }
 
   /** Like {@link #run}, but runs only the trials that an interrupted run did not finish. */
-  int resume(Fleet fleet, Journal journal, boolean json)
+  int resume(Fleet fleet, ResumeJournal journal, boolean json)
       throws IOException, StartException, InterruptedException, NoSuchBundleException {
     workPlace.open();
     try {
@@ -184,7 +184,7 @@ final class RunSession {
           parity,
           machines,
           VersionProvider.version());
-      try (Journal journal = startJournal(writer, testbed.fleet())) {
+      try (ResumeJournal journal = startJournal(writer, testbed.fleet())) {
         return measure(testbed, plan, session, journal, json);
       }
     } catch (IOException | StartException | RuntimeException | Error e) {
@@ -193,11 +193,11 @@ final class RunSession {
     }
   }
 
-  private Journal startJournal(BundleWriter writer, Fleet fleet)
+  private ResumeJournal startJournal(BundleWriter writer, Fleet fleet)
       throws IOException, StartException {
     RunIdentity identity = RunIdentity.of(planned, fleet, home());
     try {
-      Journal journal = Journal.create(writer, identity);
+      ResumeJournal journal = ResumeJournal.create(writer, identity);
       if (file != null) {
         journal.keepInput(ResumeFile.of(file));
       }
@@ -228,7 +228,7 @@ final class RunSession {
   }
 
   private int measure(
-      Testbed testbed, Plan plan, BundleSession session, Journal journal, boolean json)
+      Testbed testbed, Plan plan, BundleSession session, ResumeJournal journal, boolean json)
       throws IOException, StartException, InterruptedException {
     BundleWriter writer = session.writer();
     Findings findings;
@@ -296,7 +296,7 @@ final class RunSession {
       Plan plan,
       Findings findings,
       BundleSession session,
-      Journal journal,
+      ResumeJournal journal,
       RunProgress progress,
       boolean json)
       throws IOException {

@@ -1,13 +1,13 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.RunProgress;
-import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.internal.engine.TrialRunner;
-import io.rvi.bench.internal.engine.TrialRunner.Interrupted;
-import io.rvi.bench.internal.engine.resume.Journal;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.Section;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.run.ResumeJournal;
+import io.rvi.bench.run.TrialRunner;
+import io.rvi.bench.run.TrialRunner.Interrupted;
+import io.rvi.bench.terminal.RunProgress;
+import io.rvi.bench.terminal.Terminal;
 import java.io.IOException;
 
 /**
@@ -19,7 +19,7 @@ final class ShutdownHandler {
   private final Terminal terminal;
   private final BundleWriter writer;
   private final TrialRunner runner;
-  private final Journal journal;
+  private final ResumeJournal journal;
   private final RunProgress progress;
   private final WorkDirectory workPlace;
   private final String resumeCommand;
@@ -30,7 +30,7 @@ final class ShutdownHandler {
       Terminal terminal,
       BundleWriter writer,
       TrialRunner runner,
-      Journal journal,
+      ResumeJournal journal,
       RunProgress progress,
       WorkDirectory workPlace,
       String resumeCommand) {
@@ -63,7 +63,7 @@ final class ShutdownHandler {
     try {
       terminal.say("");
       Interrupted found = interrupt();
-      writer.add(Section.RAW, "findings.json", RunFiles.write(found.findings()));
+      writer.add(BundleDirectory.RAW, "findings.json", RunFiles.write(found.findings()));
       writer.abandon("it was interrupted");
       terminal.complain(
           "interrupted; the partial bundle is kept and marked incomplete: " + writer.directory());

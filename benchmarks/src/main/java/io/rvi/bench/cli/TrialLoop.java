@@ -1,16 +1,16 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.RunProgress;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.TrialRunner;
-import io.rvi.bench.internal.engine.resume.Journal;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.trial.FindingsLog;
-import io.rvi.bench.internal.trial.ProcessEnd;
-import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.remote.Fleet;
+import io.rvi.bench.report.RunReport;
+import io.rvi.bench.run.ResumeJournal;
+import io.rvi.bench.run.Trial;
+import io.rvi.bench.run.TrialRunner;
+import io.rvi.bench.terminal.RunProgress;
+import io.rvi.bench.trial.FindingsLog;
+import io.rvi.bench.trial.ProcessEnd;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -25,7 +25,7 @@ record TrialLoop(
     Fleet fleet,
     RunProgress progress,
     Plan plan,
-    Journal journal,
+    ResumeJournal journal,
     boolean printsEarlyTable) {
 
   /**

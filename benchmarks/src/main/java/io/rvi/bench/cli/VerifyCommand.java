@@ -1,13 +1,13 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.CliException;
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.NoSuchBundleException;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.terminal.CliException;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

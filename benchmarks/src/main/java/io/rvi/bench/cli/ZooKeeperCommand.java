@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.config.internal.ServerSpecs;
+import io.rvi.bench.config.ServerSpecs;
+import io.rvi.bench.terminal.Context;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.FloorTrial;
+import io.rvi.bench.finding.BaselineComparison;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -47,14 +47,14 @@ public class AgainstFloor {
 
   /** Measures the baseline, then the cluster, then the baseline again. */
   @Benchmark
-  public FloorTrial trial(ClusterParams cluster, WarmUpParams warmUp) throws Exception {
+  public BaselineComparison trial(ClusterParams cluster, WarmUpParams warmUp) throws Exception {
     Duration length = Duration.ofSeconds(seconds);
-    FloorTrial result =
+    BaselineComparison result =
         BaselineRun.of(cluster, cluster.cell(), warmUp, trials -> trials.latency(length));
     TrialFigures.micros("p50", result.cellNs(50));
     TrialFigures.micros("p99", result.cellNs(99));
-    TrialFigures.micros("floor.p50", result.floorNs(50));
-    TrialFigures.micros("floor.p99", result.floorNs(99));
+    TrialFigures.micros("floor.p50", result.baselineNs(50));
+    TrialFigures.micros("floor.p99", result.baselineNs(99));
     TrialFigures.report("p50.ratio", result.ratio(50), "x");
     TrialFigures.report("p99.ratio", result.ratio(99), "x");
     return result;

@@ -1,7 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.api.Appended;
-import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.plan.Layouts;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,10 +1,10 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.trial.BaselineTrials;
-import io.rvi.bench.internal.trial.LostRecordsException;
+import io.rvi.bench.finding.TrialException;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.trial.BaselineTrials;
+import io.rvi.bench.trial.LostRecordsException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 

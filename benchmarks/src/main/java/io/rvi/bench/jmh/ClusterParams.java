@@ -1,9 +1,9 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.plan.Cell;
 import io.rvi.spi.SettingType;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,9 +15,9 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Benchmark)
 public class ClusterParams extends LabParams {
   /** Separates the entries of {@link #settings}. */
-  static final String SETTING_END = ";";
+  public static final String SETTING_END = ";";
 
-  static final String HOSTS_FILE = "hostsFile";
+  public static final String HOSTS_FILE = "hostsFile";
 
   /** The backend's name. */
   @Param({"isr", "raft"})
@@ -44,7 +44,7 @@ public class ClusterParams extends LabParams {
     return hostsFile.isEmpty() ? super.hosts() : hostsFile;
   }
 
-  Cell cell() {
+  public Cell cell() {
     return cell(false);
   }
 
@@ -63,7 +63,7 @@ public class ClusterParams extends LabParams {
         crashes);
   }
 
-  static Map<String, String> settingsOf(String backend, String settings) {
+  public static Map<String, String> settingsOf(String backend, String settings) {
     Map<String, String> given = new TreeMap<>();
     for (String setting : settings.split(SETTING_END, -1)) {
       int equals = setting.indexOf('=');

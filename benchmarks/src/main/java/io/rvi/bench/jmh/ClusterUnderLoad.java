@@ -1,13 +1,13 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.OutageEvent;
-import io.rvi.bench.experiment.OutageFinding;
-import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.experiments.jmh.Labels;
-import io.rvi.bench.internal.experiments.outage.OutageCluster;
-import io.rvi.bench.internal.trial.Replacements;
+import io.rvi.bench.experiment.jmh.Labels;
+import io.rvi.bench.experiment.outage.OutageCluster;
+import io.rvi.bench.finding.OutageFinding;
+import io.rvi.bench.finding.TrialException;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.OutageEvent;
+import io.rvi.bench.trial.Replacements;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;

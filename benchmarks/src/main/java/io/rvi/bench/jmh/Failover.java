@@ -1,7 +1,7 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.OutageEvent;
-import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.finding.OutageFinding;
+import io.rvi.bench.plan.OutageEvent;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;

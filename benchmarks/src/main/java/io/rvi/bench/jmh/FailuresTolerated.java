@@ -1,9 +1,9 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.CrashFinding;
-import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.experiments.jmh.TrialScores;
+import io.rvi.bench.experiment.jmh.TrialScores;
+import io.rvi.bench.finding.CellFinding;
+import io.rvi.bench.finding.CrashFinding;
+import io.rvi.bench.plan.LoadSpec;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +63,7 @@ public class FailuresTolerated {
   /** Runs one trial on a fresh cluster, and throws if any part of it failed. */
   @Benchmark
   public CrashFinding trial(ClusterParams cluster, Faults faults, TrialRun run) throws Exception {
-    CellFinding finding = run.of(cluster, cluster.cellWithCrashes(), faults.shape());
+    CellFinding finding = run.of(cluster, cluster.cellWithCrashes(), faults.loadSpec());
     TrialFigures.report(TrialScores.of(finding));
     return Objects.requireNonNull(finding.crash());
   }
@@ -87,8 +87,8 @@ public class FailuresTolerated {
     @Param("50")
     public int lossRecords;
 
-    Shape shape() {
-      return Shape.builder(ratePerSecond)
+    public LoadSpec loadSpec() {
+      return LoadSpec.builder(ratePerSecond)
           .resumeMax(Duration.ofMillis(resumeMaxMs))
           .lossRecords(lossRecords)
           .build();

@@ -1,12 +1,12 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.config.FlushChoices;
 import io.rvi.bench.config.Grid;
-import io.rvi.bench.config.internal.FlushChoices;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.plan.Cell;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import java.util.ArrayList;
@@ -20,13 +20,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Turns the parameter values of one fork into its cells. */
-final class ForkCells {
+public final class ForkCells {
   /** The separator in a list value. With commas, JMH would run each element in a separate fork. */
-  static final String AND = "+";
+  public static final String AND = "+";
 
   private ForkCells() {}
 
-  static List<String> split(String list) {
+  public static List<String> split(String list) {
     return Stream.of(list.split(Pattern.quote(AND), -1)).distinct().toList();
   }
 
@@ -44,7 +44,7 @@ final class ForkCells {
   }
 
   /** Returns every cell that the parameters name, including those that must be skipped. */
-  static List<Cell> asked(Map<String, String> params) {
+  public static List<Cell> asked(Map<String, String> params) {
     UnaryOperator<String> value = name -> Objects.requireNonNull(params.get(name), name);
     boolean isPaired = params.containsKey(Combination.BACKENDS);
     List<Integer> counts =

@@ -1,12 +1,12 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.internal.experiments.jmh.Losses;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.trial.LostRecordsException;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.experiment.jmh.Combination;
+import io.rvi.bench.experiment.jmh.Losses;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.trial.LostRecordsException;
 import io.rvi.spi.Setting;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -60,43 +60,44 @@ public final class ForkFiles implements InternalProfiler {
    * @param losses the file in which {@link #noteLoss} reports lost records
    * @param keys the values of a run's keys that apply to every fork
    */
-  record Places(String hosts, String raw, String classes, String losses, Map<String, String> keys)
+  public record Places(
+      String hosts, String raw, String classes, String losses, Map<String, String> keys)
       implements Serializable {
-    static final Places NONE = new Places("", "", "", "", Map.of());
+    public static final Places NONE = new Places("", "", "", "", Map.of());
 
-    Places withHosts(String file) {
+    public Places withHosts(String file) {
       return new Places(file, raw, classes, losses, keys);
     }
 
-    Places withRaw(Path directory) {
+    public Places withRaw(Path directory) {
       return new Places(hosts, directory.toString(), classes, losses, keys);
     }
 
-    Places withClasses(Path archive) {
+    public Places withClasses(Path archive) {
       return new Places(hosts, raw, archive.toString(), losses, keys);
     }
 
-    Places withLosses(Path file) {
+    public Places withLosses(Path file) {
       return new Places(hosts, raw, classes, file.toString(), keys);
     }
 
-    Places withKeys(Map<String, String> values) {
+    public Places withKeys(Map<String, String> values) {
       return new Places(hosts, raw, classes, losses, values);
     }
 
-    String value(Setting<String> key) {
+    public String value(Setting<String> key) {
       return keys.getOrDefault(key.key(), key.defaultText());
     }
 
     /** Encodes this record as the profiler's option string. */
-    String text() {
+    public String text() {
       ObjectNode values = Json.object();
       keys.forEach(values::put);
       return String.join(SEPARATOR, hosts, raw, classes, losses, values.toString());
     }
 
     /** Decodes an option string that begins with a {@link #text}. */
-    static Places parse(String text) {
+    public static Places parse(String text) {
       String[] parts = text.split(SEPARATOR, -1);
       Map<String, String> keys = new TreeMap<>();
       Json.parse(parts[4])
@@ -117,7 +118,7 @@ public final class ForkFiles implements InternalProfiler {
   }
 
   /** Adds the stored parameters to this profiler's options, and returns any other unchanged. */
-  static ProfilerConfig with(StandIns standIns, ProfilerConfig profiler) {
+  public static ProfilerConfig with(StandIns standIns, ProfilerConfig profiler) {
     return profiler.getKlass().equals(ForkFiles.class.getName())
         ? new ProfilerConfig(
             profiler.getKlass(), profiler.getOpts() + SEPARATOR + RunFiles.write(standIns))
@@ -185,7 +186,7 @@ public final class ForkFiles implements InternalProfiler {
   }
 
   /** Reads the file in which forks have reported lost records. */
-  static Losses losses(Path file) throws IOException {
+  public static Losses losses(Path file) throws IOException {
     return new Losses(Losses.VERSION, Files.readAllLines(file).stream().distinct().toList());
   }
 

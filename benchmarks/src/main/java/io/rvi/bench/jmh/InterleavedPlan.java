@@ -1,19 +1,19 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.LoadScope;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.Planner;
-import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.WarmUpLimits;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.LoadScope;
+import io.rvi.bench.plan.LoadSpec;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.run.Planner;
+import io.rvi.bench.trial.Slicing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Plans one fork of {@link LatencyByReplicas}, in which the loads take turns in short slices. */
-final class InterleavedPlan {
+public final class InterleavedPlan {
   /**
    * The maximum number of slices into which a load is divided. This constant and the next two match
    * the slicing of the default run and the {@code quick} preset.
@@ -26,13 +26,14 @@ final class InterleavedPlan {
 
   private InterleavedPlan() {}
 
-  static Plan of(List<Cell> cells, int ratePerSecond, int warmUpSeconds, int seconds, long seed) {
+  public static Plan of(
+      List<Cell> cells, int ratePerSecond, int warmUpSeconds, int seconds, long seed) {
     WarmUpLimits limits = JmhWarmUp.limits(warmUpSeconds);
     boolean isAutomatic = warmUpSeconds == JmhWarmUp.AUTOMATIC;
     int rounds = rounds(ratePerSecond, seconds);
     Duration leadIn = isAutomatic ? SLICE_LEAD_IN.multipliedBy(rounds) : limits.min();
-    Shape shape =
-        Shape.builder(ratePerSecond)
+    LoadSpec loadSpec =
+        LoadSpec.builder(ratePerSecond)
             .warmUp(leadIn)
             .measured(Duration.ofSeconds(seconds))
             .resumeMax(Duration.ofSeconds(1))
@@ -48,13 +49,13 @@ final class InterleavedPlan {
     return Planner.plan(
         Plan.builder(LatencyByReplicas.class.getSimpleName())
             .seed(seed)
-            .shape(shape)
+            .loadSpec(loadSpec)
             .cells(cells)
             .load(scope));
   }
 
   /** The number of slices into which each load is divided. */
-  static int rounds(int ratePerSecond, int seconds) {
+  public static int rounds(int ratePerSecond, int seconds) {
     return Slicing.rounds(
         (int) Math.min(ROUNDS_MAX, (long) ROUNDS_PER_SECOND * seconds),
         (double) ratePerSecond * seconds,

@@ -1,13 +1,13 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.AckAudit;
-import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.experiment.internal.marks.MissedRate;
-import io.rvi.bench.experiment.internal.marks.Warning;
-import io.rvi.bench.internal.trial.LoadAudit;
-import io.rvi.bench.internal.trial.LostRecordsException;
+import io.rvi.bench.finding.AckAudit;
+import io.rvi.bench.finding.LoadFinding;
+import io.rvi.bench.finding.MissedRate;
+import io.rvi.bench.finding.Warning;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
+import io.rvi.bench.trial.LoadAudit;
+import io.rvi.bench.trial.LostRecordsException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.load.warmup.WarmUpCurve;
-import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.WarmUpCurve;
+import io.rvi.bench.load.WarmUpLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
 /** Converts JMH parameters to warm-up limits, and reports a warm-up in JMH's log and results. */
-final class JmhWarmUp {
+public final class JmhWarmUp {
   /** The value of {@code warmUpSeconds} that means "warm up until a steady state". */
-  static final int AUTOMATIC = -1;
+  public static final int AUTOMATIC = -1;
 
-  static final int MAX_SECONDS = 480;
+  public static final int MAX_SECONDS = 480;
 
   static final String NOT_STEADY = "mark.not-steady";
 
@@ -19,7 +19,7 @@ final class JmhWarmUp {
 
   private JmhWarmUp() {}
 
-  static WarmUpLimits limits(int warmUpSeconds) {
+  public static WarmUpLimits limits(int warmUpSeconds) {
     if (warmUpSeconds < AUTOMATIC) {
       throw new IllegalArgumentException(
           "warmUpSeconds must be 0 or more, or -1 to warm until steady, not " + warmUpSeconds);

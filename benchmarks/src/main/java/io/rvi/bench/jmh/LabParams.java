@@ -1,12 +1,12 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.host.FsyncDelay;
+import io.rvi.bench.host.SimulatedDisk;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Testbed;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.lab.internal.Testbed;
-import io.rvi.bench.lab.internal.agent.HostSpec;
-import io.rvi.bench.lab.internal.disk.FsyncDelay;
-import io.rvi.bench.lab.internal.disk.SimulatedDisk;
-import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.remote.Fleet;
+import io.rvi.bench.remote.HostSpec;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.StartException;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.config.internal.FlushChoices;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.internal.experiments.jmh.TrialScores;
+import io.rvi.bench.config.FlushChoices;
+import io.rvi.bench.experiment.jmh.Combination;
+import io.rvi.bench.experiment.jmh.TrialScores;
+import io.rvi.bench.finding.CellFinding;
+import io.rvi.bench.finding.Findings;
 import io.rvi.bench.lab.JvmSpec;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.Plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,7 +54,7 @@ public class LatencyByReplicas {
    * The factor on the JIT thresholds of the client and the nodes. Their code is then compiled after
    * fewer appends, which shortens every warm-up.
    */
-  static final double THRESHOLDS = 0.25;
+  public static final double THRESHOLDS = 0.25;
 
   /** Runs one repetition on fresh clusters, and throws if any load failed. */
   @Benchmark

@@ -1,6 +1,6 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.plan.Workload.Layout;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;

@@ -1,11 +1,11 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.internal.experiments.jmh.TrialScores;
-import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.experiment.jmh.TrialScores;
+import io.rvi.bench.finding.CellFinding;
+import io.rvi.bench.finding.LoadFinding;
+import io.rvi.bench.load.WarmUpLimits;
+import io.rvi.bench.plan.LoadSpec;
+import io.rvi.bench.plan.Workload;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.Objects;
@@ -77,11 +77,11 @@ public class OpenLoopLatency {
   @Benchmark
   public LoadFinding trial(ClusterParams cluster, Load load, WarmUpParams warmUp, TrialRun run)
       throws Exception {
-    Shape shape = load.shape(warmUp.limits());
-    Duration baselineTime = Duration.ofSeconds(load.floorSeconds);
-    try (PacedBaseline baseline = new PacedBaseline(cluster, shape, baselineTime)) {
+    LoadSpec loadSpec = load.loadSpec(warmUp.limits());
+    Duration baselineTime = Duration.ofSeconds(load.baselineSeconds);
+    try (PacedBaseline baseline = new PacedBaseline(cluster, loadSpec, baselineTime)) {
       baseline.measureBefore();
-      CellFinding finding = run.of(cluster, cluster.cell(), shape);
+      CellFinding finding = run.of(cluster, cluster.cell(), loadSpec);
       LoadFinding measured = Objects.requireNonNull(finding.load());
       JmhAudit.reportDropouts(Objects.requireNonNull(measured.audit()).dropouts());
       JmhAudit.requireFigures(measured);
@@ -116,10 +116,10 @@ public class OpenLoopLatency {
 
     /** Seconds of each baseline run, before and after the trial; 0 skips the baseline. */
     @Param("12")
-    public int floorSeconds;
+    public int baselineSeconds;
 
-    Shape shape(WarmUpLimits limits) {
-      return Shape.builder(ratePerSecond)
+    LoadSpec loadSpec(WarmUpLimits limits) {
+      return LoadSpec.builder(ratePerSecond)
           .warmUp(limits.min())
           .measured(Duration.ofSeconds(seconds))
           .resumeMax(Duration.ofSeconds(1))

@@ -1,14 +1,14 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.experiment.PacedFloor;
-import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.internal.stored.plan.Loads;
-import io.rvi.bench.internal.trial.Baselines;
+import io.rvi.bench.finding.BaselineAtRate;
+import io.rvi.bench.finding.LoadFinding;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.LoadSpec;
+import io.rvi.bench.plan.Loads;
+import io.rvi.bench.plan.Workload;
+import io.rvi.bench.trial.Baselines;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +23,7 @@ final class PacedBaseline implements AutoCloseable {
   private static final double P99 = 0.99;
 
   private final ClusterParams params;
-  private final Shape shape;
+  private final LoadSpec loadSpec;
   private final Duration length;
 
   /** Creates and removes the baseline's directory. */
@@ -32,9 +32,9 @@ final class PacedBaseline implements AutoCloseable {
   private Optional<LoadResult> before = Optional.empty();
 
   /** Prepares a baseline. With a length of zero, nothing is measured. */
-  PacedBaseline(ClusterParams params, Shape shape, Duration length) throws StartException {
+  PacedBaseline(ClusterParams params, LoadSpec loadSpec, Duration length) throws StartException {
     this.params = params;
-    this.shape = shape;
+    this.loadSpec = loadSpec;
     this.length = length;
     lab = params.openLab();
   }
@@ -46,29 +46,29 @@ final class PacedBaseline implements AutoCloseable {
   /** Measures the baseline again, and reports it beside the load if both measurements succeeded. */
   void measureAfter(LoadFinding load) throws InterruptedException {
     if (before.isPresent()) {
-      measure().ifPresent(after -> report(new PacedFloor(before.orElseThrow(), after), load));
+      measure().ifPresent(after -> report(new BaselineAtRate(before.orElseThrow(), after), load));
     }
   }
 
   /** Returns empty if the baseline is disabled, does not apply, or fails with an I/O error. */
   private Optional<LoadResult> measure() throws InterruptedException {
     if (length.isZero()
-        || shape.ratePerSecond() > Loads.RECORDED_RATE_MAX
-        || !Loads.workload(shape).equals(Workload.APPENDS)) {
+        || loadSpec.ratePerSecond() > Loads.RECORDED_RATE_MAX
+        || !Loads.workload(loadSpec).equals(Workload.APPENDS)) {
       return Optional.empty();
     }
     Cell cell = params.cell();
     try {
       return Optional.of(
           new Baselines(params.testbed(), params.base())
-              .paced(cell, shape.ratePerSecond(), length));
+              .paced(cell, loadSpec.ratePerSecond(), length));
     } catch (IOException e) {
       LOG.warn("the baseline of {} could not be measured: {}", cell.name(), e.getMessage());
       return Optional.empty();
     }
   }
 
-  private static void report(PacedFloor baseline, LoadFinding load) {
+  private static void report(BaselineAtRate baseline, LoadFinding load) {
     if (baseline.carries(P50)) {
       TrialFigures.millis("floor.p50", baseline.ns(P50));
     }

@@ -1,9 +1,9 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.check.RetentionPolicy;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.SaturationTrial;
+import io.rvi.bench.finding.SaturationTrial;
+import io.rvi.bench.history.RetentionPolicy;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.plan.Cell;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import java.time.Duration;
@@ -86,14 +86,14 @@ public class SaturationAgainstFloor {
     SaturationTrial result =
         BaselineRun.of(cluster, cell, warmUp, trials -> trials.saturation(depth, length));
     TrialFigures.report("rate", result.cell(), "records/s");
-    TrialFigures.report("floor.rate", result.floor(), "records/s");
+    TrialFigures.report("floor.rate", result.baseline(), "records/s");
     TrialFigures.report("rate.ratio", result.ratio(), "x");
     TrialFigures.count("floor.batch", result.batchRecords(), "records");
     return result;
   }
 
   /** Adds the default retention to a cell. The user's own settings win. */
-  static Cell withRetention(Cell cell) {
+  public static Cell withRetention(Cell cell) {
     Map<String, String> settings = new TreeMap<>(RETENTION);
     settings
         .keySet()

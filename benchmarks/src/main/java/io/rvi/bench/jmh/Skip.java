@@ -1,14 +1,14 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.api.Consistency;
-import io.rvi.bench.config.internal.Misfit;
-import io.rvi.bench.config.internal.WorkloadKeys;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.OutageEvent;
-import io.rvi.bench.experiment.internal.cell.BackendSupport;
-import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.experiments.outage.OutageSteps;
-import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.analysis.Groups;
+import io.rvi.bench.config.Misfit;
+import io.rvi.bench.config.WorkloadKeys;
+import io.rvi.bench.experiment.outage.OutageSteps;
+import io.rvi.bench.plan.BackendSupport;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.OutageEvent;
+import io.rvi.bench.run.Experiments;
 import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
@@ -23,11 +23,11 @@ import java.util.stream.Collectors;
  *
  * @param subject the backend or benchmark that cannot do the work
  */
-record Skip(String subject, String work, String reason) {
+public record Skip(String subject, String work, String reason) {
   /**
    * Returns why a benchmark, given by its simple name, cannot measure a cell, or empty if it can.
    */
-  static Optional<Skip> of(String benchmark, Map<String, String> params, Cell cell) {
+  public static Optional<Skip> of(String benchmark, Map<String, String> params, Cell cell) {
     BackendSupport support = BackendSupport.of(cell.backend());
     String topology = "topology=" + cell.topology().name().toLowerCase(Locale.ROOT);
     String flush = "flush=" + CommonSettings.FLUSH.type().writer().apply(cell.flush());
@@ -100,12 +100,12 @@ record Skip(String subject, String work, String reason) {
   }
 
   /** The warning of a command that measures other cells. */
-  String warning() {
+  public String warning() {
     return subject + " skips " + work + ": " + reason;
   }
 
   /** The errors of a command that has nothing else to measure, with one line for each reason. */
-  static List<String> errors(List<Skip> skips) {
+  public static List<String> errors(List<Skip> skips) {
     return Groups.by(skips, skip -> List.of(skip.work, skip.reason)).stream()
         .map(
             same ->

@@ -8,9 +8,9 @@ import java.util.Map;
  *
  * @param byParameter the stored forms, by parameter and value
  */
-record StandIns(Map<String, Map<String, String>> byParameter) implements Serializable {
+public record StandIns(Map<String, Map<String, String>> byParameter) implements Serializable {
   /** Returns the stored form of a parameter's value. */
-  String value(String name, String value) {
+  public String value(String name, String value) {
     return byParameter.getOrDefault(name, Map.of()).getOrDefault(value, value);
   }
 }

@@ -1,6 +1,6 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.internal.experiments.jmh.TrialScores;
+import io.rvi.bench.experiment.jmh.TrialScores;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,27 +1,27 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.CrashFinding;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.experiment.LossFinding;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Step;
-import io.rvi.bench.experiment.internal.marks.AuditMarks;
-import io.rvi.bench.internal.analysis.Planner;
-import io.rvi.bench.internal.engine.StoredSettings;
-import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.TrialRunner;
-import io.rvi.bench.internal.experiments.jmh.TrialScores;
-import io.rvi.bench.internal.stored.LocalPaths;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.trial.LoadAudit;
-import io.rvi.bench.internal.trial.ProcessEnd;
+import io.rvi.bench.bundle.LocalPaths;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.experiment.jmh.TrialScores;
+import io.rvi.bench.finding.AuditMarks;
+import io.rvi.bench.finding.CellFinding;
+import io.rvi.bench.finding.CrashFinding;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.finding.LoadFinding;
+import io.rvi.bench.finding.LossFinding;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.LoadSpec;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Step;
+import io.rvi.bench.run.Planner;
+import io.rvi.bench.run.StoredSettings;
+import io.rvi.bench.run.Trial;
+import io.rvi.bench.run.TrialRunner;
 import io.rvi.bench.stats.Mark;
+import io.rvi.bench.trial.LoadAudit;
+import io.rvi.bench.trial.ProcessEnd;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,10 +43,10 @@ public class TrialRun {
    *
    * @throws IllegalStateException if any part of the trial failed
    */
-  CellFinding of(LabParams params, Cell cell, Shape shape)
+  CellFinding of(LabParams params, Cell cell, LoadSpec loadSpec)
       throws IOException, InterruptedException, StartException {
     Step.CellStep step = new Step.CellStep(cell, 0);
-    Plan plan = Planner.plan(Plan.builder(step.name()).shape(shape).cells(List.of(cell)));
+    Plan plan = Planner.plan(Plan.builder(step.name()).loadSpec(loadSpec).cells(List.of(cell)));
     return run(params, plan, Trial.of(plan, step, 1), cell.name(), JvmSpec.DEFAULT).cells().get(0);
   }
 
@@ -105,10 +105,10 @@ public class TrialRun {
       store(findings, directory);
       ForkFiles.keep(directory, onlyCell);
       requireSuccess(findings.cells());
-      findings.floors().stream()
+      findings.baselines().stream()
           .filter(found -> found.failure() != null)
           .forEach(
-              found -> System.out.printf("%n# %s failed: %s%n", found.floor(), found.failure()));
+              found -> System.out.printf("%n# %s failed: %s%n", found.baseline(), found.failure()));
       return findings;
     }
   }

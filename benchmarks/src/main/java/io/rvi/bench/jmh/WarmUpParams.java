@@ -1,6 +1,6 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.WarmUpLimits;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;

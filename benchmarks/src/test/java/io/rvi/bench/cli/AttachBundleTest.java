@@ -3,15 +3,15 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.engine.BundleSession;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.tools.attach.report.AttachPlan;
-import io.rvi.bench.internal.tools.attach.report.Disturbance;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.Section;
+import io.rvi.bench.attach.AttachPlan;
+import io.rvi.bench.attach.Disturbance;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.report.Analyses;
+import io.rvi.bench.run.BundleSession;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
@@ -91,14 +91,17 @@ final class AttachBundleTest {
     BundleWriter writer =
         BundleWriter.create(old.resolveSibling("new"), Instant.EPOCH, plan.getBytes(UTF_8));
     for (String file : List.of("parity.json", "resolved.json", RunFiles.COMMAND)) {
-      writer.add(Section.CONFIG, file, Files.readString(old.resolve("config").resolve(file)));
+      writer.add(
+          BundleDirectory.CONFIG, file, Files.readString(old.resolve("config").resolve(file)));
     }
     writer.add(
-        Section.ENV, "environment.json", Files.readString(old.resolve("env/environment.json")));
+        BundleDirectory.ENV,
+        "environment.json",
+        Files.readString(old.resolve("env/environment.json")));
     AttachPlan targets =
         RunFiles.read(Files.readString(old.resolve(RunFiles.ATTACH)), AttachPlan.class);
     writer.add(
-        Section.CONFIG,
+        BundleDirectory.CONFIG,
         AttachPlan.FILE,
         RunFiles.write(new AttachPlan(version, targets.targets(), 1_024, null)));
 
@@ -113,7 +116,7 @@ final class AttachBundleTest {
             new Disturbance.Course(
                 "2026-01-01T00:00Z", null, List.of(), List.of(), null, false, 9_000 * MS));
     writer.add(
-        Section.RAW,
+        BundleDirectory.RAW,
         "strict/" + AttachPlan.FILE,
         "{\"loads\": [], \"throttled\": false, \"sweep\": [], \"records\": [], \"disturbances\": [%s]}"
             .formatted(RunFiles.write(found)));

@@ -2,10 +2,10 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.experiment.FlawedBackends;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.finding.FlawedBackends;
+import io.rvi.bench.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.FigureId;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.figure.FigureId;
 import java.io.IOException;
 import java.util.Objects;
 

@@ -3,10 +3,10 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

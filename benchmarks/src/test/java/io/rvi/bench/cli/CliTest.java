@@ -3,16 +3,16 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureFiles;
-import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Section;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.FigureFiles;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.FigureId;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
+import io.rvi.bench.terminal.Terminal;
 import io.rvi.bench.testing.Checkout;
 import io.rvi.spi.LogBackend;
 import java.io.ByteArrayOutputStream;
@@ -353,12 +353,14 @@ final class CliTest {
   private String bundle(double p99, String rate) throws IOException {
     BundleWriter writer = BundleWriter.create(temp, START, PLAN.getBytes(UTF_8));
     writer.add(
-        Section.CONFIG, "resolved.json", "{\"ratePerSecond\":{\"value\":\"" + rate + "\"}}\n");
+        BundleDirectory.CONFIG,
+        "resolved.json",
+        "{\"ratePerSecond\":{\"value\":\"" + rate + "\"}}\n");
     writer.add(
-        Section.ENV,
+        BundleDirectory.ENV,
         "environment.json",
         "{\"machine\":{},\"system\":{},\"jvm\":{},\"disk\":{},\"source\":{},\"libraries\":{}}\n");
-    writer.add(Section.RAW, "a.json", "[]\n");
+    writer.add(BundleDirectory.RAW, "a.json", "[]\n");
     writer.seal();
     FigureFiles.write(List.of(CitedFigure.of(P99, p99, "ms")), writer);
     writer.close(Validity.DEGRADED, List.of("preview"));

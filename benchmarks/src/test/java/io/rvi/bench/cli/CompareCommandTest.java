@@ -5,25 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Plans;
-import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.experiments.jmh.JmhExperiment;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.figures.description.DescribedFigure;
-import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.analysis.DescribedFigure;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.FigureFiles;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.experiment.jmh.JmhExperiment;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.Figure;
+import io.rvi.bench.figure.FigureId;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.finding.Findings;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureFiles;
-import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Section;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.LoadSpec;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Plans;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ final class CompareCommandTest {
           "test",
           1,
           1,
-          Shape.builder(1).measured(Duration.ofSeconds(1)).lossRecords(0).build(),
+          LoadSpec.builder(1).measured(Duration.ofSeconds(1)).lossRecords(0).build(),
           List.of(cell("isr", 3), cell("isr", 5), cell("raft", 3), cell("raft", 5)),
           null);
 
@@ -261,7 +261,7 @@ final class CompareCommandTest {
     BundleWriter writer = start("1", Json.text(keys));
     ObjectNode sheet = Json.object();
     sheet.putObject("batchBytes").put("isr", inEffect).put("equal", true).put("inherent", false);
-    writer.add(Section.CONFIG, "parity.json", Json.text(sheet));
+    writer.add(BundleDirectory.CONFIG, "parity.json", Json.text(sheet));
     FigureFiles.write(List.of(CONSTANT), writer);
     writer.close(Validity.VALID, List.of());
     return writer.directory();
@@ -313,10 +313,10 @@ final class CompareCommandTest {
     combination.put("benchmark", benchmark).put("forks", forks).putObject("params");
     combination.putArray("cells").add(Json.parse(RunFiles.write(cell("isr", 3))));
     BundleWriter writer = start("1");
-    writer.add(Section.CONFIG, "jmh.json", Json.text(plan));
-    writer.add(Section.RAW, "jmh.json", "[" + entry + "]");
+    writer.add(BundleDirectory.CONFIG, "jmh.json", Json.text(plan));
+    writer.add(BundleDirectory.RAW, "jmh.json", "[" + entry + "]");
     Findings none = new Findings(List.of(), List.of(), List.of(), true);
-    writer.add(Section.RAW, "findings.json", RunFiles.write(none));
+    writer.add(BundleDirectory.RAW, "findings.json", RunFiles.write(none));
     FigureFiles.write(
         new JmhExperiment()
             .headlineFigures(new RunData(PLAN, none, writer.directory())).stream()
@@ -353,13 +353,13 @@ final class CompareCommandTest {
     Bundle model = Bundle.open(OUTAGES);
     BundleWriter writer =
         BundleWriter.create(temp, Instant.EPOCH, RunFiles.write(PLAN).getBytes(UTF_8));
-    writer.add(Section.CONFIG, "resolved.json", resolved);
-    writer.add(Section.ENV, "environment.json", model.read("env/environment.json"));
+    writer.add(BundleDirectory.CONFIG, "resolved.json", resolved);
+    writer.add(BundleDirectory.ENV, "environment.json", model.read("env/environment.json"));
     String jarHash = hashDigit.repeat(64);
     ObjectNode backends = Json.object().put("version", 1);
     backends.putObject("backends");
     backends.putArray("backendPath").addObject().put("name", "outside.jar").put("sha256", jarHash);
-    writer.add(Section.CONFIG, "backends.json", Json.text(backends));
+    writer.add(BundleDirectory.CONFIG, "backends.json", Json.text(backends));
     return writer;
   }
 }

@@ -2,7 +2,7 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.result.Json;
+import io.rvi.bench.bundle.Json;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

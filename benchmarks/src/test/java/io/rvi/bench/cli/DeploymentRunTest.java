@@ -2,10 +2,10 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.ResultId;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.figure.ResultId;
 import io.rvi.bench.testing.Reports;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.docs.DocumentedCommand;
 import io.rvi.bench.docs.Page;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,17 +2,17 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.LocalPaths;
+import io.rvi.bench.bundle.RecordedEnvironment;
+import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.docs.Page;
 import io.rvi.bench.docs.Question;
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.stored.LocalPaths;
-import io.rvi.bench.internal.stored.RecordedEnvironment;
-import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.figure.ResultId;
 import io.rvi.bench.report.PublishedReview;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.ResultId;
+import io.rvi.bench.report.StoredReport;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,11 +3,11 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.report.Export;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.export.Export;
+import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ final class ExportCommandTest {
   @Test
   void shouldExportBothLoadsOfADeployment() throws Exception {
     Bundle bundle = new BundleShelf(Checkout.released()).find(DEPLOYMENT);
-    JsonNode shape = Json.parse(bundle.read("plan.json")).required("shape");
+    JsonNode loadSpec = Json.parse(bundle.read("plan.json")).required("shape");
     JsonNode found = Json.parse(bundle.read("raw/raft-n3-group-1024/f00/deployment.json"));
     Map<String, String> files = Export.of(bundle, Export.Format.OMB_STRICT);
     JsonNode steady =
@@ -61,7 +61,7 @@ final class ExportCommandTest {
         .allSatisfy(
             rate ->
                 assertThat(rate)
-                    .isCloseTo(shape.required("ratePerSecond").asDouble(), withinPercentage(1)));
+                    .isCloseTo(loadSpec.required("ratePerSecond").asDouble(), withinPercentage(1)));
     assertThat(steady.required("aggregatedEndToEndLatency50pct").asDouble()).isPositive();
     assertThat(
             Export.of(bundle, Export.Format.HGRM)
@@ -73,7 +73,7 @@ final class ExportCommandTest {
   void shouldExportEveryLoadOfEveryExperiment() throws Exception {
     Bundle bundle = new BundleShelf(Checkout.released()).find("rvi:560f7540229d");
     JsonNode climb = Json.parse(bundle.read("raw/findings.json")).at("/rate/0");
-    JsonNode rung = climb.at("/rungs/0");
+    JsonNode offered = climb.at("/rungs/0");
     Map<String, String> files = Export.of(bundle, Export.Format.HGRM);
 
     assertThat(files)
@@ -84,9 +84,9 @@ final class ExportCommandTest {
                 "rate-"
                     + climb.path("cell").asString()
                     + "-f00-rung-"
-                    + rung.path("rate")
+                    + offered.path("rate")
                     + ".hgrm"))
-        .containsPattern("Total count += +" + rung.at("/load/p50/samples") + "]");
+        .containsPattern("Total count += +" + offered.at("/load/p50/samples") + "]");
   }
 
   private Typed export(String bundle, String format) {

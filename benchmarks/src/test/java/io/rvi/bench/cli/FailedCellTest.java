@@ -4,27 +4,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.analysis.DecisionTables;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Plans;
-import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.engine.RunJudge;
-import io.rvi.bench.internal.engine.survey.FleetRecord;
-import io.rvi.bench.internal.figures.DecisionTables;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.judgements.RunVerdict;
-import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.figure.DecisionTable;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.finding.CellFinding;
+import io.rvi.bench.finding.Findings;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.LoadSpec;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Plans;
+import io.rvi.bench.run.FleetRecord;
+import io.rvi.bench.run.RunJudge;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
+import io.rvi.bench.terminal.Terminal;
+import io.rvi.bench.verify.RunVerdict;
 import io.rvi.spi.LogBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -45,13 +45,13 @@ final class FailedCellTest {
   @Test
   void shouldKeepTheRowOfACellThatFailedAndEndTheRunAsInvalid() {
     List<Cell> cells = List.of(cell(1), cell(3));
-    Shape shape =
-        Shape.builder(100)
+    LoadSpec loadSpec =
+        LoadSpec.builder(100)
             .warmUp(Duration.ofSeconds(1))
             .measured(Duration.ofSeconds(1))
             .resumeMax(Duration.ofSeconds(1))
             .build();
-    Plan plan = Plans.of("test", 1, 1, shape, cells, null);
+    Plan plan = Plans.of("test", 1, 1, loadSpec, cells, null);
     List<CellFinding> found =
         cells.stream()
             .map(c -> new CellFinding(c.name(), 0, null, null, null, "node 1: port in use"))
@@ -76,8 +76,8 @@ final class FailedCellTest {
 
   @Test
   void shouldNotPassOffAnFsyncInMemoryAsOneOfADisk() {
-    Shape shape = Shape.builder(100).measured(Duration.ofSeconds(1)).build();
-    Plan plan = Plans.of("test", 1, 1, shape, List.of(cell(1)), null);
+    LoadSpec loadSpec = LoadSpec.builder(100).measured(Duration.ofSeconds(1)).build();
+    Plan plan = Plans.of("test", 1, 1, loadSpec, List.of(cell(1)), null);
     Findings findings = new Findings(List.of(), List.of(), List.of(), true);
 
     String reason = "node data lies in memory, where fsync costs nothing";
@@ -103,8 +103,8 @@ final class FailedCellTest {
   }
 
   private static List<String> reasonsOnHosts(String... environments) throws IOException {
-    Shape shape = Shape.builder(100).measured(Duration.ofSeconds(1)).build();
-    Plan plan = Plans.of("test", 1, 1, shape, List.of(cell(1)), null);
+    LoadSpec loadSpec = LoadSpec.builder(100).measured(Duration.ofSeconds(1)).build();
+    Plan plan = Plans.of("test", 1, 1, loadSpec, List.of(cell(1)), null);
     RunData run = new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), null);
     Calibration.Sample time = new Calibration.Sample(1, List.of(0.5), List.of(1.0));
     Calibration times = new Calibration(time, time, time, 1, null);

@@ -2,16 +2,16 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.experiment.DurabilityFinding;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.FigureId;
+import io.rvi.bench.finding.DurabilityFinding;
+import io.rvi.bench.finding.Findings;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Waits;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.FigureId;
+import io.rvi.bench.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

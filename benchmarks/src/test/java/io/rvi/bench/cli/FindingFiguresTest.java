@@ -3,16 +3,16 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.stored.Catalog;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleIndex;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureFiles;
-import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Section;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleIndex;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.Catalog;
+import io.rvi.bench.bundle.FigureFiles;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.FigureId;
+import io.rvi.bench.figure.Validity;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -287,13 +287,13 @@ final class FindingFiguresTest {
       throws IOException {
     BundleWriter writer = start(root, second);
     writer.add(
-        Section.CONFIG,
+        BundleDirectory.CONFIG,
         "resolved.json",
         ("{\"preset\":{\"value\":\"" + preset + "\"},")
             + ("\"experiment\":{\"value\":\"latency,outage\",\"origin\":\"preset " + preset)
             + "\"}}");
     writer.add(
-        Section.ENV,
+        BundleDirectory.ENV,
         "environment.json",
         "{\"machine\":{},\"system\":{},\"jvm\":{},\"disk\":{},\"source\":{},\"libraries\":{}}");
     FigureFiles.write(List.of(figures), writer);

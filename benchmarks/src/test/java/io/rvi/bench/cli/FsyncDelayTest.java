@@ -2,14 +2,14 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.report.FigureBasis;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureBasis;
+import io.rvi.bench.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -73,7 +73,7 @@ final class FsyncDelayTest {
             .findFirst()
             .orElseThrow();
     assertThat(median.value()).isGreaterThan(40);
-    assertThat(RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class).floors())
+    assertThat(RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class).baselines())
         .isNotEmpty()
         .allMatch(baseline -> baseline.closedP50Ns() > 40_000_000);
     assertThat(new FigureBasis(bundle).citation(median)).contains(WORDS);

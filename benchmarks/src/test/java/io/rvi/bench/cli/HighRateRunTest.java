@@ -2,14 +2,14 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.export.Export;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.finding.LoadFinding;
 import io.rvi.bench.load.Outcome;
-import io.rvi.bench.report.Export;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.run.RunConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.testing.Reports;
 import java.io.IOException;
 import java.nio.file.Files;

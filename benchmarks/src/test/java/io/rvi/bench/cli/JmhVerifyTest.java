@@ -2,20 +2,20 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.engine.BundleSession;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.judgements.RunVerdict;
-import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.report.Analyses;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Section;
+import io.rvi.bench.run.BundleSession;
 import io.rvi.bench.testing.Checkout;
+import io.rvi.bench.verify.RunVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +100,8 @@ final class JmhVerifyTest {
   void shouldRefuseSamplesThatContradictTheFindings() throws IOException {
     BundleWriter copy = copy(Checkout.bundle(LATENCY));
     String samples = "jmh/LatencyByReplicas-be4cb60d/f03/isr-n3-none-1024/latency.csv.gz";
-    copy.add(Section.RAW, samples, Files.readAllBytes(copy.raw(samples.replace("isr", "raft"))));
+    copy.add(
+        BundleDirectory.RAW, samples, Files.readAllBytes(copy.raw(samples.replace("isr", "raft"))));
 
     assertThat(sealAndVerify(copy)).singleElement().asString().contains(samples + ": quantile 0.5");
   }
@@ -117,7 +118,7 @@ final class JmhVerifyTest {
     BundleWriter copy = copy(own);
     JsonNode results = Json.parse(Files.readString(copy.raw("jmh.json")));
     ((ObjectNode) results.at("/0/primaryMetric/scorePercentiles")).put("50.0", 1e-9);
-    copy.add(Section.RAW, "jmh.json", Json.text(results));
+    copy.add(BundleDirectory.RAW, "jmh.json", Json.text(results));
 
     assertThat(sealAndVerify(copy)).singleElement().asString().contains("histogram");
   }
@@ -128,7 +129,7 @@ final class JmhVerifyTest {
     RunVerdict ofAllForks = Analyses.judge(data(copy), "jmh", false);
     JsonNode results = Json.parse(Files.readString(copy.raw("jmh.json")));
     results.findValues("rawData").forEach(forks -> ((ArrayNode) forks).remove(0));
-    copy.add(Section.RAW, "jmh.json", Json.text(results));
+    copy.add(BundleDirectory.RAW, "jmh.json", Json.text(results));
 
     assertThat(sealAndVerify(copy, ofAllForks))
         .singleElement()
@@ -147,7 +148,7 @@ final class JmhVerifyTest {
       ArrayNode fork = (ArrayNode) results.at("/0/secondaryMetrics/" + label + "/rawData/0");
       fork.set(0, fork.path(0).asDouble() + 1);
     }
-    copy.add(Section.RAW, "jmh.json", Json.text(results));
+    copy.add(BundleDirectory.RAW, "jmh.json", Json.text(results));
 
     assertThat(sealAndVerify(copy))
         .map(line -> line.replaceFirst("raw/jmh.json: (\\S+) does not follow from .*", "$1"))
@@ -158,7 +159,8 @@ final class JmhVerifyTest {
     BundleWriter copy =
         BundleWriter.create(
             temp.resolve("copies"), Instant.EPOCH, Files.readAllBytes(from.resolve(RunFiles.PLAN)));
-    for (Section section : List.of(Section.CONFIG, Section.ENV, Section.RAW)) {
+    for (BundleDirectory section :
+        List.of(BundleDirectory.CONFIG, BundleDirectory.ENV, BundleDirectory.RAW)) {
       String prefix = section.directory() + "/";
       for (String file : Bundle.open(from).files(prefix)) {
         copy.add(section, file.substring(prefix.length()), Files.readAllBytes(from.resolve(file)));

@@ -2,17 +2,17 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.bundle.RecordedSettings;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.KeyHints;
+import io.rvi.bench.config.KeyNames;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.internal.KeyHints;
-import io.rvi.bench.config.internal.KeyNames;
-import io.rvi.bench.internal.documents.SettingPhrases;
-import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.RunConfigReader;
-import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.report.SettingPhrases;
+import io.rvi.bench.run.PlanDraft;
+import io.rvi.bench.run.RunConfigReader;
+import io.rvi.bench.terminal.ExitCode;
 import io.rvi.spi.Settings;
 import io.rvi.spi.server.ServerBackend;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
+import io.rvi.bench.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

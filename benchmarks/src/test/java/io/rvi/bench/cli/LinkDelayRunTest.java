@@ -2,8 +2,8 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -2,15 +2,15 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.engine.RunConfigReader;
-import io.rvi.bench.internal.experiments.slow.SlowSteps;
+import io.rvi.bench.experiment.slow.SlowSteps;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.Step;
+import io.rvi.bench.run.PlanDraft;
+import io.rvi.bench.run.PlannedRun;
+import io.rvi.bench.run.RunConfigReader;
+import io.rvi.bench.terminal.ExitCode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

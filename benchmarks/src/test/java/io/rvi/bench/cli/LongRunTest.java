@@ -3,18 +3,18 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.FlawedBackends;
-import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.report.Export;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.export.Export;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.finding.FlawedBackends;
+import io.rvi.bench.finding.LoadFinding;
+import io.rvi.bench.plan.Step;
+import io.rvi.bench.report.RunReport;
+import io.rvi.bench.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ final class LongRunTest {
 
     assertThat(bundle.reasons())
         .anyMatch(one -> one.contains("PROMISE BROKEN") && one.contains("of load-0"));
-    assertThat(RunFiles.plan(bundle).steps()).noneMatch(Step.FloorStep.class::isInstance);
+    assertThat(RunFiles.plan(bundle).steps()).noneMatch(Step.BaselineStep.class::isInstance);
     shell.run(ExitCode.FINE, "verify", bundle.directory());
   }
 

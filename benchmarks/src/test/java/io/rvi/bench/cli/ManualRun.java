@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.bundle.Catalog;
 import io.rvi.bench.docs.DocumentedCommand;
 import io.rvi.bench.docs.Page;
-import io.rvi.bench.internal.stored.Catalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

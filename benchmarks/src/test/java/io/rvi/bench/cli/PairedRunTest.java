@@ -3,13 +3,13 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.FloorFinding;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.ResultId;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.ResultId;
+import io.rvi.bench.finding.BaselineFinding;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,9 +62,9 @@ final class PairedRunTest {
     Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("out")).directories().get(0));
     shell.run(ExitCode.FINE, "verify", bundle.directory());
     Findings findings = RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class);
-    assertThat(findings.floors())
+    assertThat(findings.baselines())
         .hasSize(4)
-        .extracting(FloorFinding::pacedOperations)
+        .extracting(BaselineFinding::pacedOperations)
         .as("15 appends in each of ten slices")
         .containsOnly(150L);
     assertThat(bundle.figures())

@@ -2,13 +2,13 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.internal.SharedKeys;
-import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.engine.RunConfigReader;
+import io.rvi.bench.config.SharedKeys;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.run.PlanDraft;
+import io.rvi.bench.run.PlannedRun;
+import io.rvi.bench.run.RunConfigReader;
+import io.rvi.bench.terminal.ExitCode;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;

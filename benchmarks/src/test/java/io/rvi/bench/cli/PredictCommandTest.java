@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.internal.tools.predict.Design;
-import io.rvi.bench.internal.tools.predict.Estimate;
-import io.rvi.bench.internal.tools.predict.Extrapolation;
-import io.rvi.bench.internal.tools.predict.LatencyModel;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.predict.Estimate;
+import io.rvi.bench.predict.Extrapolation;
+import io.rvi.bench.predict.LatencyModel;
+import io.rvi.bench.predict.ModelledDesign;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
+import io.rvi.bench.terminal.Terminal;
 import io.rvi.bench.testing.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -328,7 +328,8 @@ final class PredictCommandTest {
         .containsExactly("raft", "isr");
     assertThat(answer.at("/fitted/systems/0/transport").asString()).isEqualTo("gRPC");
     for (JsonNode row : answer.at("/fitted/latencies")) {
-      Design design = new Design(row.path("backend").asString(), 3, 1, Flush.NONE, 0);
+      ModelledDesign design =
+          new ModelledDesign(row.path("backend").asString(), 3, 1, Flush.NONE, 0);
       Estimate estimate = new Extrapolation(model).latency(design, 20, 0).orElseThrow();
       assertThat(row.path("p50Ms").asDouble()).isCloseTo(estimate.p50Ms(), within(0.001));
       assertThat(row.path("p99Ms").asDouble()).isCloseTo(estimate.p99Ms(), within(0.001));

@@ -3,24 +3,24 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Plans;
-import io.rvi.bench.experiment.RateFinding;
-import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.experiments.rate.RateExperiment;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.judgements.RunVerdict;
-import io.rvi.bench.report.Export;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.experiment.rate.RateExperiment;
+import io.rvi.bench.export.Export;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.finding.RateFinding;
+import io.rvi.bench.plan.LoadSpec;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Plans;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.ExitCode;
+import io.rvi.bench.terminal.Terminal;
+import io.rvi.bench.verify.RunVerdict;
 import io.rvi.spi.LogBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -158,8 +158,8 @@ final class RateRunTest {
   }
 
   private static RunVerdict judged(List<RateFinding> sweeps) {
-    Shape shape = Shape.builder(100).lossRecords(0).build();
-    Plan plan = Plans.of("test", 1, 1, shape, List.of(), null);
+    LoadSpec loadSpec = LoadSpec.builder(100).lossRecords(0).build();
+    Plan plan = Plans.of("test", 1, 1, loadSpec, List.of(), null);
     Findings found =
         new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), sweeps, true);
     RunVerdict verdict = new RunVerdict();

@@ -2,12 +2,12 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.run.RunConfigReader;
+import io.rvi.bench.terminal.ExitCode;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Settings;

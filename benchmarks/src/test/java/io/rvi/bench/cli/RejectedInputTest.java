@@ -3,7 +3,7 @@ package io.rvi.bench.cli;
 import static io.rvi.bench.cli.Typed.rvi;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.result.Json;
+import io.rvi.bench.bundle.Json;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.docs.Page;
-import io.rvi.bench.lab.internal.host.ChildJvm;
+import io.rvi.bench.os.ChildJvm;
 import io.rvi.reference.common.BackendJars;
 import java.io.IOException;
 import java.io.PrintWriter;

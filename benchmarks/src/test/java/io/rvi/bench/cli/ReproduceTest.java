@@ -3,8 +3,8 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.docs.Question;
+import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,21 +4,21 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.FloorFinding;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Plans;
-import io.rvi.bench.internal.engine.resume.Journal;
-import io.rvi.bench.internal.stored.Interruptions;
-import io.rvi.bench.internal.stored.Interruptions.Interruption;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.lab.internal.host.Digests;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.Interruptions;
+import io.rvi.bench.bundle.Interruptions.Interruption;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.finding.BaselineFinding;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.os.Digests;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Plans;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.run.ResumeJournal;
+import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.testing.Reports;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -269,7 +269,7 @@ final class ResumeTest {
       assertThat(shell.errors()).contains("cannot resume: " + part);
     }
     Files.writeString(journalFile(), journal);
-    try (Journal held = Journal.open(bundle)) {
+    try (ResumeJournal held = ResumeJournal.open(bundle)) {
       Process second = start(resume(held.bundle()));
       assertThat(second.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
       assertThat(second.exitValue()).isEqualTo(ExitCode.MACHINE);
@@ -290,7 +290,7 @@ final class ResumeTest {
     Findings findings = RunFiles.read(opened.read(RunFiles.FINDINGS), Findings.class);
 
     assertThat(findings.complete()).isTrue();
-    assertThat(findings.floors()).extracting(FloorFinding::fork).containsExactly(0, 1);
+    assertThat(findings.baselines()).extracting(BaselineFinding::fork).containsExactly(0, 1);
     assertThat(findings.cells())
         .hasSize(plan.repetitions())
         .allMatch(cell -> cell.load() != null && cell.crash() != null && cell.failure() == null);

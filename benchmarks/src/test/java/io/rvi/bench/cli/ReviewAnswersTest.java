@@ -2,11 +2,11 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.documents.render.TextRenderer;
-import io.rvi.bench.internal.tools.review.Answer;
-import io.rvi.bench.internal.tools.review.Requirements;
-import io.rvi.bench.internal.tools.review.Review;
+import io.rvi.bench.render.TextRenderer;
 import io.rvi.bench.report.PublishedReview;
+import io.rvi.bench.review.Answer;
+import io.rvi.bench.review.Requirements;
+import io.rvi.bench.review.Review;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

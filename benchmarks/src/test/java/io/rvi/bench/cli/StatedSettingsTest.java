@@ -2,26 +2,26 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.Conditions;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RecordedEnvironment;
+import io.rvi.bench.bundle.RecordedParity;
+import io.rvi.bench.bundle.RecordedSettings;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunKeys;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.documents.ReportData;
-import io.rvi.bench.internal.documents.report.FirstScreen;
-import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.RunConfigReader;
-import io.rvi.bench.internal.engine.StoredSettings;
-import io.rvi.bench.internal.stored.RecordedEnvironment;
-import io.rvi.bench.internal.stored.RecordedParity;
-import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.report.Conditions;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.report.FirstScreen;
+import io.rvi.bench.report.ReportData;
+import io.rvi.bench.report.StoredReport;
+import io.rvi.bench.run.PlanDraft;
+import io.rvi.bench.run.RunConfigReader;
+import io.rvi.bench.run.StoredSettings;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -147,7 +147,7 @@ final class StatedSettingsTest {
       RunConfig config = read(List.of(text));
       Plan other = PlanDraft.plan(config).plan();
 
-      assertThat(other.shape()).as(text).isEqualTo(plan.shape());
+      assertThat(other.loadSpec()).as(text).isEqualTo(plan.loadSpec());
       assertThat(config.heapBytes()).as(text).isEqualTo(usual.heapBytes());
       for (String backend : config.grid().backends()) {
         assertThat(config.settingsOf(backend).given())
@@ -229,7 +229,7 @@ final class StatedSettingsTest {
     ReportData data =
         new ReportData(
             run.table(),
-            run.book(),
+            run.figures(),
             run.meanings(),
             run.qualifiers(),
             "",

@@ -2,11 +2,11 @@ package io.rvi.bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.internal.engine.resume.Journal;
+import io.rvi.bench.bundle.NoSuchBundleException;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.run.ResumeJournal;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,7 +25,7 @@ final class StoredBundles {
 
   public static void main(String[] arguments) throws IOException, NoSuchBundleException {
     for (String bundle : List.of(arguments).subList(1, arguments.length)) {
-      try (Journal journal = Journal.open(Path.of(bundle))) {
+      try (ResumeJournal journal = ResumeJournal.open(Path.of(bundle))) {
         System.out.println(bundle + ": " + journal.finished().size() + " trials in its journal");
       }
     }

@@ -3,16 +3,16 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleIndex;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureFiles;
-import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Section;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleIndex;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.FigureFiles;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.FigureId;
+import io.rvi.bench.figure.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -323,7 +323,9 @@ final class SupersededBundleTest {
     BundleWriter writer =
         BundleWriter.create(root, Instant.EPOCH.plusSeconds(seed), plan.getBytes(UTF_8));
     writer.add(
-        Section.CONFIG, "resolved.json", "{\"optimizingCompiler\":{\"value\":\"" + hasC2 + "\"}}");
+        BundleDirectory.CONFIG,
+        "resolved.json",
+        "{\"optimizingCompiler\":{\"value\":\"" + hasC2 + "\"}}");
     FigureFiles.write(
         Stream.of(
                 CitedFigure.of(FigureId.parse(LATENCY), 1.5, "ms"),

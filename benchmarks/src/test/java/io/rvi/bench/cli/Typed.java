@@ -3,10 +3,10 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.bundle.Json;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.Terminal;
 import io.rvi.spi.LogBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** The outcome of one command, run in this process. */
-record Typed(int code, String out, String err) {
+public record Typed(int code, String out, String err) {
   /**
    * The built-in backends. The test backends are left out, because their configuration keys
    * duplicate those of the built-in backends.
@@ -24,11 +24,11 @@ record Typed(int code, String out, String err) {
   private static final List<LogBackend> BACKENDS =
       Stream.of("isr", "memory", "raft").map(Lab::backend).toList();
 
-  static Typed rvi(String... arguments) {
+  public static Typed rvi(String... arguments) {
     return rvi(Map.of(), arguments);
   }
 
-  static Typed rvi(Map<String, String> environment, String... arguments) {
+  public static Typed rvi(Map<String, String> environment, String... arguments) {
     return run(environment, false, arguments);
   }
 
@@ -52,7 +52,7 @@ record Typed(int code, String out, String err) {
   }
 
   /** Asserts that the command succeeded, and returns its standard output parsed as JSON. */
-  JsonNode json() {
+  public JsonNode json() {
     assertThat(code).as(err).isZero();
     return Json.parse(out);
   }

@@ -3,12 +3,12 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.docs.DocumentedCommand;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.run.PlanDraft;
+import io.rvi.bench.terminal.Context;
+import io.rvi.bench.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.SmallDisk;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.terminal.ExitCode;
 import io.rvi.contract.OpenFiles;
 import io.rvi.spi.StartException;
 import java.io.IOException;

@@ -2,24 +2,24 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Claims;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.FlawedBackends;
-import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Plans;
-import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.figures.SharedClusters;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.report.Export;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.analysis.SharedClusters;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.export.Export;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.Claims;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.finding.FlawedBackends;
+import io.rvi.bench.finding.LoadFinding;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Plans;
+import io.rvi.bench.plan.Step;
+import io.rvi.bench.report.RunReport;
+import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.testing.Reports;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -117,7 +117,7 @@ final class WorkloadRunTest {
   @Test
   void shouldApplyNeitherTheBaselineNorTheClaims() throws IOException {
     assertThat(Plans.withSteps(bundle.read(RunFiles.PLAN)).steps())
-        .noneMatch(Step.FloorStep.class::isInstance);
+        .noneMatch(Step.BaselineStep.class::isInstance);
     assertThat(figure(bundle, "floor/" + CELL + "/floor.response.p50").note())
         .contains("only to one partition");
     assertThat(RunFiles.read(bundle.read("derived/claims.json"), Claims.class).claims())

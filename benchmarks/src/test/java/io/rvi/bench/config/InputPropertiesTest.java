@@ -2,9 +2,9 @@ package io.rvi.bench.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.run.PlanDraft;
+import io.rvi.bench.run.RunConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

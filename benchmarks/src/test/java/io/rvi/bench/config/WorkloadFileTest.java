@@ -3,11 +3,10 @@ package io.rvi.bench.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.config.internal.WorkloadKeys;
-import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.engine.RunConfigReader;
-import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.bundle.Deviations;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.plan.Workload.Layout;
+import io.rvi.bench.run.RunConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

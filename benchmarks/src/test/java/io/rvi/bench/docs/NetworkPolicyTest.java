@@ -2,7 +2,7 @@ package io.rvi.bench.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.HostKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

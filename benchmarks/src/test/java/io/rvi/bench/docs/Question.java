@@ -1,10 +1,10 @@
 package io.rvi.bench.docs;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.NoSuchBundleException;
+import io.rvi.bench.plan.Cell;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

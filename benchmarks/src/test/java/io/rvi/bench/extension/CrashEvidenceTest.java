@@ -2,13 +2,13 @@ package io.rvi.bench.extension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.CrashFinding;
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.DecisionTable;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.finding.CrashFinding;
+import io.rvi.bench.finding.Findings;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.Validity;
 import io.rvi.bench.testing.Reports;
 import io.rvi.spi.LogBackend;
 import java.io.IOException;

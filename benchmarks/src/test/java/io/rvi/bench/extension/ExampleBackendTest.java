@@ -2,9 +2,9 @@ package io.rvi.bench.extension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.docs.Page;
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.figure.DecisionTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,10 +2,9 @@ package io.rvi.bench.extension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.extension.firstappend.FirstAppendExperiment;
-import io.rvi.bench.internal.documents.Analysis;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.ResultId;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.figure.ResultId;
+import io.rvi.bench.report.Analysis;
 import io.rvi.bench.testing.Reports;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.rvi.bench.extension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.Prediction;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.plan.Predictions;
-import io.rvi.bench.lab.internal.host.Digests;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.DecisionTable;
+import io.rvi.bench.os.Digests;
+import io.rvi.bench.plan.Prediction;
+import io.rvi.bench.plan.Predictions;
 import io.rvi.spi.LogBackend;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,8 +74,8 @@ final class OutsideBackendTest {
         .containsExactly(
             new DecisionTable.Tolerance(2, 2, 1, ""),
             new DecisionTable.Tolerance(Predictions.NO_THEORY, 2, 1, ""));
-    assertThat(rows.get(0).load().floorP50().value()).isPositive();
-    assertThat(rows.get(1).load().floorP50().value()).isNull();
+    assertThat(rows.get(0).load().baselineP50().value()).isPositive();
+    assertThat(rows.get(1).load().baselineP50().value()).isNull();
     assertThat(RunFiles.plan(bundle.read(RunFiles.PLAN)).predictions())
         .extracting(Prediction::cell)
         .containsOnly("declared-n3-none-1024");

@@ -2,9 +2,9 @@ package io.rvi.bench.extension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
 import io.rvi.bench.cli.Main;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.TopicDescription;
-import io.rvi.bench.check.internal.Payloads;
+import io.rvi.bench.history.Payloads;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;

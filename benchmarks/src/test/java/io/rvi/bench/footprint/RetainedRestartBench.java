@@ -1,7 +1,7 @@
 package io.rvi.bench.footprint;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.check.internal.Payloads;
+import io.rvi.bench.history.Payloads;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Waits;
 import java.nio.file.Path;

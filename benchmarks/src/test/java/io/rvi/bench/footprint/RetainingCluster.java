@@ -2,14 +2,14 @@ package io.rvi.bench.footprint;
 
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.check.RetentionPolicy;
-import io.rvi.bench.check.internal.Payloads;
-import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.history.Payloads;
+import io.rvi.bench.history.RetentionPolicy;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.trial.Topics;
 import java.io.File;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.rvi.bench.footprint;
 
-import io.rvi.bench.check.internal.Payloads;
+import io.rvi.bench.history.Payloads;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.Outcome;
 import io.rvi.spi.SettingType;

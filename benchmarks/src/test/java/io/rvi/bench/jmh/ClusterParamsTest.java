@@ -2,7 +2,7 @@ package io.rvi.bench.jmh;
 
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.remote.HostSpec;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.rvi.bench.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.finding.OutageFinding;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

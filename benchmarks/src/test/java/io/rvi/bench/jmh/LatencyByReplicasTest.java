@@ -2,7 +2,7 @@ package io.rvi.bench.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.finding.Findings;
 import io.rvi.bench.lab.Waits;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;

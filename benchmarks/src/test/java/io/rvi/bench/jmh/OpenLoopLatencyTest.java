@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.api.ErrorCode;
-import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.finding.LoadFinding;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.SampleSize;

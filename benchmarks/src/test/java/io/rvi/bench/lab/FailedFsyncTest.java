@@ -6,7 +6,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.LogException;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.lab.internal.host.Commands;
+import io.rvi.bench.os.Commands;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.OfflineLog;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.lab.internal.host.Commands;
+import io.rvi.bench.os.Commands;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;

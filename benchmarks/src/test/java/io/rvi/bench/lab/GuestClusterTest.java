@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
-import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.trial.Topics;
 import io.rvi.spi.NodeStatus;
 import java.nio.file.Path;
 import java.util.List;

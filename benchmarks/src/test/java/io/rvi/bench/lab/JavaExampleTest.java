@@ -3,7 +3,7 @@ package io.rvi.bench.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.docs.Page;
-import io.rvi.bench.lab.internal.host.PortPool;
+import io.rvi.bench.host.PortPool;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

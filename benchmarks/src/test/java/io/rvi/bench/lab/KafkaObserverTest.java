@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.internal.Timeouts;
 import io.rvi.contract.FreePorts;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;

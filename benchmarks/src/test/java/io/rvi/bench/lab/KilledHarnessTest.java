@@ -2,7 +2,6 @@ package io.rvi.bench.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.campaign.FaultCampaign;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.internal.host.Posix;
+import io.rvi.bench.os.Posix;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.StartException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.internal.host.ChildJvm;
-import io.rvi.bench.lab.internal.host.Posix;
+import io.rvi.bench.os.ChildJvm;
+import io.rvi.bench.os.Posix;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;

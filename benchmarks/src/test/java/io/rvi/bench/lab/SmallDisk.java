@@ -3,6 +3,7 @@ package io.rvi.bench.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rvi.bench.os.LabException;
 import io.rvi.contract.OpenFiles;
 import java.io.IOException;
 import java.nio.file.Path;

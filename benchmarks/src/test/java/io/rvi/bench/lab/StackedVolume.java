@@ -1,6 +1,7 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.host.Commands;
+import io.rvi.bench.os.Commands;
+import io.rvi.bench.os.LabException;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -6,8 +6,6 @@ import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.lab.internal.server.ZooKeeperHost;
-import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.LogBackend;

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.link.CutStyle;
+import io.rvi.bench.host.Party;
+import io.rvi.bench.link.CutStyle;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;

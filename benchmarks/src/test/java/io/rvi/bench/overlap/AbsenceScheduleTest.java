@@ -3,7 +3,7 @@ package io.rvi.bench.overlap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.Party;
+import io.rvi.bench.host.Party;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,16 +3,16 @@ package io.rvi.bench.overlap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.fault.FaultInjector;
+import io.rvi.bench.host.Party;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Links;
 import io.rvi.bench.lab.LoopVolume;
-import io.rvi.bench.lab.Party;
 import io.rvi.bench.lab.Waits;
-import io.rvi.bench.lab.fault.Harm;
-import io.rvi.bench.lab.link.CutStyle;
-import io.rvi.bench.lab.link.Delay;
-import io.rvi.bench.lab.link.Link;
-import io.rvi.bench.lab.link.LinkShape;
+import io.rvi.bench.link.CutStyle;
+import io.rvi.bench.link.Delay;
+import io.rvi.bench.link.Link;
+import io.rvi.bench.link.LinkShape;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,7 +71,7 @@ final class Outages implements AutoCloseable {
       cluster.stop(stop.node());
     } else if (outage instanceof Fault.PowerLoss loss) {
       requireAlive(loss.node());
-      Harm.powerLoss(cluster, List.of(loss.node()));
+      FaultInjector.powerLoss(cluster, List.of(loss.node()));
     } else if (outage instanceof Fault.FullDisk full) {
       volume(full).fill();
     } else if (outage instanceof Fault.HungDisk hung) {

@@ -1,6 +1,6 @@
 package io.rvi.bench.overlap;
 
-import io.rvi.bench.check.RetentionPolicy;
+import io.rvi.bench.history.RetentionPolicy;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LoopVolume;

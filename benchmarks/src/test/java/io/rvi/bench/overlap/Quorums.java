@@ -2,7 +2,7 @@ package io.rvi.bench.overlap;
 
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
-import io.rvi.bench.lab.Party;
+import io.rvi.bench.host.Party;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.rvi.bench.overlap;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.Party;
+import io.rvi.bench.host.Party;
 import io.rvi.bench.overlap.Fault.Cut.Style;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.internal.stored.Catalog;
-import io.rvi.bench.internal.tools.review.Review;
-import io.rvi.bench.internal.tools.review.StoredReview;
-import io.rvi.bench.result.BundleException;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.Catalog;
+import io.rvi.bench.review.Review;
+import io.rvi.bench.review.StoredReview;
 import io.rvi.bench.testing.Checkout;
 import java.nio.file.Path;
 import java.util.List;

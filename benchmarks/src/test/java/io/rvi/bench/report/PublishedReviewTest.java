@@ -2,13 +2,12 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.analysis.PublishedReports;
-import io.rvi.bench.internal.documents.render.Sentence;
-import io.rvi.bench.internal.tools.review.Requirements;
-import io.rvi.bench.internal.tools.review.Review;
-import io.rvi.bench.model.internal.Survival;
-import io.rvi.bench.model.internal.Survival.PowerLoss;
-import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import io.rvi.bench.model.Survival;
+import io.rvi.bench.model.Survival.PowerLoss;
+import io.rvi.bench.model.Survival.ZoneLoss;
+import io.rvi.bench.render.Sentence;
+import io.rvi.bench.review.Requirements;
+import io.rvi.bench.review.Review;
 import java.awt.geom.Line2D;
 import java.io.IOException;
 import java.nio.file.Files;

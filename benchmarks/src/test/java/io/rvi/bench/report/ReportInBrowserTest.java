@@ -2,11 +2,10 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.figures.description.FigureIndex;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.analysis.FigureIndex;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.figure.CitedFigure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.figure.DecisionTable.Row;
 import io.rvi.bench.lab.Waits;
 import java.awt.image.BufferedImage;
 import java.io.IOException;

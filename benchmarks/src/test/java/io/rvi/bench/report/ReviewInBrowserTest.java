@@ -2,22 +2,20 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.documents.render.Block;
-import io.rvi.bench.internal.documents.render.Sentence;
-import io.rvi.bench.internal.documents.render.TextRenderer;
-import io.rvi.bench.internal.tools.review.Load;
-import io.rvi.bench.internal.tools.review.Requirements;
-import io.rvi.bench.internal.tools.review.Review;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.ResultId;
 import io.rvi.bench.lab.Waits;
-import io.rvi.bench.model.internal.Survival;
-import io.rvi.bench.model.internal.Survival.PowerLoss;
-import io.rvi.bench.model.internal.Survival.ZoneLoss;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.Citation;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.ResultId;
+import io.rvi.bench.model.Survival;
+import io.rvi.bench.model.Survival.PowerLoss;
+import io.rvi.bench.model.Survival.ZoneLoss;
+import io.rvi.bench.render.Block;
+import io.rvi.bench.render.Sentence;
+import io.rvi.bench.render.TextRenderer;
+import io.rvi.bench.review.Load;
+import io.rvi.bench.review.Requirements;
+import io.rvi.bench.review.Review;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -204,7 +202,7 @@ final class ReviewInBrowserTest {
     WebElement number = find(".table [data-cite]");
     ResultId id = ResultId.parse(Objects.requireNonNull(number.getDomAttribute("data-cite")));
     Bundle bundle = new BundleShelf(PublishedReview.RESULTS).find("rvi:" + id.bundle());
-    CitedFigure figure = StoredReport.data(bundle).book().find(id.figure()).orElseThrow();
+    CitedFigure figure = StoredReport.data(bundle).figures().find(id.figure()).orElseThrow();
 
     number.click();
 

@@ -2,16 +2,16 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.documents.render.Sentence;
-import io.rvi.bench.internal.stored.Catalog;
-import io.rvi.bench.internal.tools.review.Load;
-import io.rvi.bench.internal.tools.review.Requirements;
-import io.rvi.bench.internal.tools.review.Review;
-import io.rvi.bench.model.internal.Survival;
-import io.rvi.bench.model.internal.Survival.PowerLoss;
-import io.rvi.bench.model.internal.Survival.ZoneLoss;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.ResultId;
+import io.rvi.bench.bundle.Catalog;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.figure.ResultId;
+import io.rvi.bench.model.Survival;
+import io.rvi.bench.model.Survival.PowerLoss;
+import io.rvi.bench.model.Survival.ZoneLoss;
+import io.rvi.bench.render.Sentence;
+import io.rvi.bench.review.Load;
+import io.rvi.bench.review.Requirements;
+import io.rvi.bench.review.Review;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.stored.Catalog;
-import io.rvi.bench.result.ResultId;
+import io.rvi.bench.bundle.Catalog;
+import io.rvi.bench.figure.ResultId;
 import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.util.ArrayList;

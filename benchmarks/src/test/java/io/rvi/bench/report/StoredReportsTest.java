@@ -2,14 +2,10 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.documents.ReportData;
-import io.rvi.bench.internal.documents.render.TextRenderer;
-import io.rvi.bench.internal.documents.report.FirstScreen;
-import io.rvi.bench.internal.documents.report.ReportDocument;
-import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleIndex;
+import io.rvi.bench.analysis.Figures;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleIndex;
+import io.rvi.bench.render.TextRenderer;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.util.Arrays;
@@ -107,7 +103,7 @@ final class StoredReportsTest {
       Bundle bundle = SharedRuns.committed(id);
       ReportData data = StoredReport.summary(bundle);
       List<String> lost =
-          data.book().all().stream()
+          data.figures().all().stream()
               .filter(
                   one ->
                       one.id().metric().matches(".*lost(\\.measured)?") && Figures.value(one) > 0)

@@ -2,11 +2,8 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.documents.report.FirstScreen;
-import io.rvi.bench.internal.stored.Catalog;
-import io.rvi.bench.result.Bundle;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.Catalog;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;

@@ -118,7 +118,7 @@ final class SuitesTest {
     assertThat(suitesOfClass("RaftFaultsTest")).containsExactly("faults");
     assertThat(suitesOfClass("RunCommandTest")).containsOnly(Suite.VERIFY, "harness");
     assertThat(suitesOfClass("ProcessesKafkaContractTest")).containsOnly("reference", "nightly");
-    assertThat(suitesOfClass("LayersTest")).containsExactly(Suite.VERIFY);
+    assertThat(suitesOfClass("PackageOrderTest")).containsExactly(Suite.VERIFY);
   }
 
   private List<String> suitesOfClass(String simpleName) {

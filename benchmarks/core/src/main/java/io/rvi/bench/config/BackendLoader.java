@@ -1,13 +1,8 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.config.GivenValues.Sourced;
 import io.rvi.bench.config.Origin.Kind;
-import io.rvi.bench.config.internal.GivenValues;
-import io.rvi.bench.config.internal.GivenValues.Sourced;
-import io.rvi.bench.config.internal.Input;
-import io.rvi.bench.config.internal.KeyNames;
-import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.lab.BackendPath;
 import io.rvi.spi.Setting;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;

@@ -1,6 +1,5 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.internal.input.Problems;
 import java.util.List;
 import java.util.stream.Collectors;
 

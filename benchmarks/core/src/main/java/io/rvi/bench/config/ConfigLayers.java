@@ -1,30 +1,16 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.bundle.Deviations;
+import io.rvi.bench.config.GivenValues.Sourced;
 import io.rvi.bench.config.Origin.Kind;
-import io.rvi.bench.config.internal.DriverFile;
-import io.rvi.bench.config.internal.GivenValues;
-import io.rvi.bench.config.internal.GivenValues.Sourced;
-import io.rvi.bench.config.internal.HostKeys;
-import io.rvi.bench.config.internal.Input;
-import io.rvi.bench.config.internal.KeyChecks;
-import io.rvi.bench.config.internal.KeyNames;
-import io.rvi.bench.config.internal.MinInSyncSweep;
-import io.rvi.bench.config.internal.OneJvm;
-import io.rvi.bench.config.internal.SharedKeys;
-import io.rvi.bench.config.internal.SharedKeys.Offer;
-import io.rvi.bench.config.internal.SharedKeys.Reach;
-import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.config.internal.Variables;
-import io.rvi.bench.config.internal.YamlNode;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.internal.cell.BackendSupport;
-import io.rvi.bench.internal.input.Deviation;
-import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.config.SharedKeys.Offer;
+import io.rvi.bench.config.SharedKeys.Reach;
+import io.rvi.bench.lab.BackendPath;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.lab.internal.backend.BackendPath;
-import io.rvi.bench.lab.internal.secret.Secrets;
-import io.rvi.bench.lab.internal.secret.Shareable;
+import io.rvi.bench.os.Secrets;
+import io.rvi.bench.os.Shareable;
+import io.rvi.bench.plan.BackendSupport;
+import io.rvi.bench.plan.Cell;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -57,7 +43,7 @@ public final class ConfigLayers implements HostKeys.Values {
    * The settings that a run sets once for all backends. They exclude {@code flush}, because a run
    * can compare several flush classes.
    */
-  static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
+  public static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
 
   static final String KEY_ADVICE = "\"rvi config\" lists the keys";
   private static final Pattern RECORDED_AT_HOME = Pattern.compile("recorded\\s*\\(\\s*~/");

@@ -1,6 +1,5 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.UserPaths;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,12 @@
 package io.rvi.bench.config;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.config.internal.EffectiveSettings;
-import io.rvi.bench.config.internal.OneJvm;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.internal.cell.BackendSupport;
-import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
+import io.rvi.bench.lab.BackendPath;
+import io.rvi.bench.lab.SyncLimit;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.lab.internal.backend.BackendPath;
-import io.rvi.bench.lab.internal.backend.SyncLimit;
+import io.rvi.bench.plan.BackendSupport;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.LabZooKeeper;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.LogBackend;

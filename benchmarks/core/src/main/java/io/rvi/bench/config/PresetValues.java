@@ -1,13 +1,11 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.bundle.Deviations;
 import io.rvi.bench.config.Origin.Kind;
-import io.rvi.bench.config.internal.OneJvm;
-import io.rvi.bench.experiment.internal.cell.BackendSupport;
-import io.rvi.bench.internal.input.Deviation;
-import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.bench.plan.BackendSupport;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import java.util.ArrayList;

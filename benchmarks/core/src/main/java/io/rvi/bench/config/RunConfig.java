@@ -1,10 +1,8 @@
 package io.rvi.bench.config;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.internal.input.Deviation;
-import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.fault.FaultSchedule;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.spi.Setting;
 import io.rvi.spi.Settings;
 import java.nio.file.Path;

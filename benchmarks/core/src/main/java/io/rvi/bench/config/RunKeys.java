@@ -1,12 +1,8 @@
 package io.rvi.bench.config;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.config.internal.HostKeys;
-import io.rvi.bench.config.internal.KeyChecks;
-import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.ParityItem;
@@ -49,7 +45,7 @@ public final class RunKeys {
 
   static final String NO_PATH = "none";
 
-  static final Setting<List<String>> BACKEND_PATH =
+  public static final Setting<List<String>> BACKEND_PATH =
       new Setting<>(
           "backendPath",
           KeyChecks.listOf(SettingType.TEXT),

@@ -1,14 +1,7 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.DriverFile;
-import io.rvi.bench.config.internal.GivenValues.Sourced;
-import io.rvi.bench.config.internal.Input;
-import io.rvi.bench.config.internal.KeyChecks;
-import io.rvi.bench.config.internal.WorkloadKeys;
-import io.rvi.bench.config.internal.YamlNode;
-import io.rvi.bench.internal.input.Deviation;
-import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.internal.stored.Deviations.Kind;
+import io.rvi.bench.bundle.Deviations.Kind;
+import io.rvi.bench.config.GivenValues.Sourced;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;

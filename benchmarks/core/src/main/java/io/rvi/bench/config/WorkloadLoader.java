@@ -1,11 +1,8 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.GivenValues.Sourced;
-import io.rvi.bench.config.internal.WorkloadKeys;
-import io.rvi.bench.internal.input.Deviation;
-import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.config.GivenValues.Sourced;
 import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.plan.Loads;
 import io.rvi.spi.Setting;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,6 @@
 /**
- * Defines the configuration of a run: its keys and presets, and the immutable {@link
- * io.rvi.bench.config.RunConfig} that they resolve to. Start with {@code RunKeys}, and then read
- * {@code ConfigLayers}. This package knows no experiment: {@code RunConfigReader} gives it their
- * keys, and checks the combinations of values.
+ * Defines the keys and presets of a run, and reads users' files into an immutable {@code
+ * RunConfig}. Start with {@code RunKeys}.
  *
  * <p>From lowest to highest precedence, a value comes from its default, the preset, the
  * configuration file, the environment ({@code RVI_*}) or the command line. The origin of each

@@ -1,12 +1,12 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureFiles;
-import io.rvi.bench.result.Section;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.FigureFiles;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.DecisionTable;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,11 +37,11 @@ public record Derived(
    * @throws BundleException if a file cannot be written
    */
   public void write(BundleWriter writer) throws BundleException {
-    writer.add(Section.DERIVED, "decision-table.json", RunFiles.write(table));
+    writer.add(BundleDirectory.DERIVED, "decision-table.json", RunFiles.write(table));
     FigureFiles.write(figures, writer);
     FigureFiles.writeCurves(curves, writer);
     for (Map.Entry<String, String> file : tables.entrySet()) {
-      writer.add(Section.DERIVED, file.getKey(), file.getValue());
+      writer.add(BundleDirectory.DERIVED, file.getKey(), file.getValue());
     }
   }
 }

@@ -1,13 +1,12 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.judgements.RawCheck;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureFiles;
-import io.rvi.bench.result.FigureId;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.FigureFiles;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.FigureId;
+import io.rvi.bench.verify.RawCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

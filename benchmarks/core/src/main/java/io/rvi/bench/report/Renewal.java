@@ -1,15 +1,14 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.stored.MeaningFiles;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.legacy.Upgrade;
-import io.rvi.bench.internal.stored.meaning.Meanings;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.Section;
+import io.rvi.bench.analysis.Conditions;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.MeaningFiles;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.Meanings;
+import io.rvi.bench.upgrade.Upgrade;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +66,7 @@ public final class Renewal {
     // The report reads some tables from derived/, so the final report must be rendered after those
     // files are written.
     for (Map.Entry<String, String> file : run.render(derived, standing, meanings).entrySet()) {
-      writer.add(Section.REPORT, file.getKey(), file.getValue());
+      writer.add(BundleDirectory.REPORT, file.getKey(), file.getValue());
     }
     writer.close(bundle.validity(), bundle.reasons());
   }

@@ -1,12 +1,8 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.documents.ReportData;
-import io.rvi.bench.internal.documents.report.ReportDocument;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.bundle.RunFiles;
 import java.util.Map;
 
 /**

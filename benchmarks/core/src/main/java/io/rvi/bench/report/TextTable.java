@@ -1,6 +1,6 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.render.TextRenderer;
 import java.util.ArrayList;
 import java.util.List;
 

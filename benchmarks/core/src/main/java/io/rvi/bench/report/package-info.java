@@ -1,7 +1,8 @@
 /**
- * The public entry points for deriving, reporting, exporting and verifying a run's results. The
- * same input data produces byte-identical files in every locale. {@code docs/reference/bundles.md}
- * describes the files. Start with {@link io.rvi.bench.report.Derived}.
+ * Builds what readers see of a stored run: its tables, charts, report and citations. The same data
+ * produces byte-identical files in every locale. Start with {@code Analysis}, through which an
+ * experiment contributes, and then read {@code Metrics}, which chooses the figures, and {@code
+ * ReportDocument}.
  */
 @NullMarked
 package io.rvi.bench.report;

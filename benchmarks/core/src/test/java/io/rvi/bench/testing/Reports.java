@@ -1,8 +1,8 @@
 package io.rvi.bench.testing;
 
-import io.rvi.bench.internal.documents.report.ReportDocument;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleException;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleException;
+import io.rvi.bench.report.ReportDocument;
 
 /** Reads the reports that a run stored. */
 public final class Reports {

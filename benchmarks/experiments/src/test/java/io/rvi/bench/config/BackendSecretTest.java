@@ -2,9 +2,8 @@ package io.rvi.bench.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.config.internal.EffectiveSettings;
-import io.rvi.bench.internal.engine.RunConfigReader;
-import io.rvi.bench.lab.internal.secret.Secrets;
+import io.rvi.bench.os.Secrets;
+import io.rvi.bench.run.RunConfigReader;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.rvi.bench.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.LogClient;
-import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.run.RunConfigReader;
 import io.rvi.spi.Capability;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.Feature;

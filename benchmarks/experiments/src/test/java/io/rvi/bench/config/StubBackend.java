@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A backend that has settings and never starts. */
-record StubBackend(String name, List<Setting<?>> own) implements LogBackend {
+public record StubBackend(String name, List<Setting<?>> own) implements LogBackend {
   @Override
   public Set<Capability> capabilities() {
     return Set.of();

@@ -3,9 +3,8 @@ package io.rvi.bench.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.config.internal.FlushChoices;
-import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.run.RunConfigReader;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.ParityItem;

@@ -2,9 +2,8 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.figure.DecisionTable.Row;
+import io.rvi.bench.plan.Cell;
 import io.rvi.spi.ReplicationProtocol;
 import java.io.IOException;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.internal.documents.report.ReportDocument;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.report.Conditions.Standing;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.analysis.Conditions;
+import io.rvi.bench.analysis.Conditions.Standing;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.DecisionTable;
+import io.rvi.bench.figure.Validity;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;

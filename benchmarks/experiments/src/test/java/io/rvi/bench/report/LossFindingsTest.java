@@ -7,10 +7,9 @@ import static io.rvi.bench.report.SampleLosses.RAFT;
 import static io.rvi.bench.report.SampleLosses.RAFT_FSYNC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.figure.Severity;
+import io.rvi.bench.plan.Cell;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -2,23 +2,21 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.stored.MeaningFiles;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.legacy.Upgrade;
-import io.rvi.bench.internal.stored.meaning.Basis;
-import io.rvi.bench.internal.stored.meaning.Meanings;
-import io.rvi.bench.internal.stored.meaning.Problem;
-import io.rvi.bench.internal.stored.meaning.Sample;
-import io.rvi.bench.internal.stored.meaning.Severity;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureBasis;
-import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Section;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.MeaningFiles;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.Basis;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.FigureId;
+import io.rvi.bench.figure.Meanings;
+import io.rvi.bench.figure.Problem;
+import io.rvi.bench.figure.Sample;
+import io.rvi.bench.figure.Severity;
+import io.rvi.bench.figure.Validity;
 import io.rvi.bench.testing.Checkout;
+import io.rvi.bench.upgrade.Upgrade;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,7 +145,8 @@ final class ProblemsTest {
   private Bundle with(Problem problem) throws IOException {
     BundleWriter writer =
         BundleWriter.create(temp, Instant.EPOCH, Files.readAllBytes(STORED.resolve(RunFiles.PLAN)));
-    for (Section section : List.of(Section.CONFIG, Section.ENV, Section.DERIVED)) {
+    for (BundleDirectory section :
+        List.of(BundleDirectory.CONFIG, BundleDirectory.ENV, BundleDirectory.DERIVED)) {
       String prefix = section.directory() + "/";
       for (String path : stored.files(prefix)) {
         writer.add(section, path.substring(prefix.length()), stored.read(path));

@@ -2,13 +2,9 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.documents.render.TextRenderer;
-import io.rvi.bench.internal.documents.report.FirstScreen;
-import io.rvi.bench.internal.stored.meaning.CitingRule;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.FigureBasis;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.figure.CitingRule;
+import io.rvi.bench.render.TextRenderer;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

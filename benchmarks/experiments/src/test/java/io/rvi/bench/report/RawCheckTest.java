@@ -3,14 +3,13 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Prediction;
-import io.rvi.bench.experiment.RateFinding;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.result.Bundle;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.finding.RateFinding;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Prediction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,22 +80,26 @@ final class RawCheckTest {
 
   @Test
   void shouldReadEachOfferedRateOffItsOperationsAgain() throws IOException {
-    String rungs = findings.substring(findings.indexOf("\"rate\" : ["));
-    String before = findings.substring(0, findings.length() - rungs.length());
+    String offeredRates = findings.substring(findings.indexOf("\"rate\" : ["));
+    String before = findings.substring(0, findings.length() - offeredRates.length());
     String place = "raw/rate-isr-n3-none-1024/f00/rung-500.";
 
-    assertThat(check(before + rungs.replaceFirst("\"valueNs\" : ", "\"valueNs\" : 1")))
+    assertThat(check(before + offeredRates.replaceFirst("\"valueNs\" : ", "\"valueNs\" : 1")))
         .containsExactly(place + "csv.gz: quantile 0.5 of the findings is not this");
-    assertThat(check(before + rungs.replaceFirst("(\"achievedPerSecond\" : )", "$11")))
+    assertThat(check(before + offeredRates.replaceFirst("(\"achievedPerSecond\" : )", "$11")))
         .containsExactly(place + "csv.gz: the rate achieved by raw/findings.json is not this");
-    assertThat(check(before + rungs.replaceFirst("\"saturated\" : false", "\"saturated\" : true")))
+    assertThat(
+            check(
+                before
+                    + offeredRates.replaceFirst("\"saturated\" : false", "\"saturated\" : true")))
         .containsExactly(place + "csv.gz: the rate achieved by raw/findings.json is not this");
-    assertThat(check(before + rungs.replaceFirst("\"stoppedNs\" : 70000", "\"stoppedNs\" : 7")))
+    assertThat(
+            check(before + offeredRates.replaceFirst("\"stoppedNs\" : 70000", "\"stoppedNs\" : 7")))
         .containsExactly(place + "n1.gc.log: pauses of the findings are not these");
 
-    assertThat(check(before + rungs.replaceFirst("(\"COMMITTED\" : )", "$11")))
+    assertThat(check(before + offeredRates.replaceFirst("(\"COMMITTED\" : )", "$11")))
         .containsExactly(place + "csv.gz: committed of raw/findings.json are not so many");
-    String carried = rungs.replaceFirst("(\"p999\" : [^}]*\"carried\" : )false", "$1true");
+    String carried = offeredRates.replaceFirst("(\"p999\" : [^}]*\"carried\" : )false", "$1true");
     assertThat(check(before + carried))
         .containsExactly(place + "csv.gz: which percentiles raw/findings.json has is not by this");
 
@@ -109,28 +112,28 @@ final class RawCheckTest {
     Plan plan = RunFiles.plan(bundle.read(RunFiles.PLAN));
     Findings found = RunFiles.read(findings, Findings.class);
     RateFinding climb = found.rate().get(0);
-    List<RateFinding.Rung> rungs = climb.rungs();
+    List<RateFinding.OfferedRate> offeredRates = climb.offeredRates();
     // Remove the rate that was not sustained. Without it, every rate appears to have been
     // sustained, so the result would wrongly be reported as only a lower bound on the capacity.
-    List<RateFinding.Rung> left = new ArrayList<>(rungs);
-    left.removeIf(rung -> rung.rate() == 4_000);
+    List<RateFinding.OfferedRate> left = new ArrayList<>(offeredRates);
+    left.removeIf(offered -> offered.rate() == 4_000);
 
     assertThat(verify(plan, climb)).isEmpty();
     for (RateFinding wrong :
         List.of(
             with(climb, left, null),
-            with(climb, rungs.subList(0, 2), null),
-            with(climb, rungs.subList(1, rungs.size()), "a node died"))) {
+            with(climb, offeredRates.subList(0, 2), null),
+            with(climb, offeredRates.subList(1, offeredRates.size()), "a node died"))) {
       assertThat(verify(plan, wrong))
           .containsExactly(
               climb.raw() + ": the rates of raw/findings.json are not those of a climb");
     }
-    assertThat(verify(plan, with(climb, rungs.subList(0, 2), "a node died"))).isEmpty();
+    assertThat(verify(plan, with(climb, offeredRates.subList(0, 2), "a node died"))).isEmpty();
   }
 
   private static RateFinding with(
-      RateFinding climb, List<RateFinding.Rung> rungs, @Nullable String failure) {
-    return new RateFinding(climb.cell(), climb.fork(), rungs, failure);
+      RateFinding climb, List<RateFinding.OfferedRate> offeredRates, @Nullable String failure) {
+    return new RateFinding(climb.cell(), climb.fork(), offeredRates, failure);
   }
 
   private List<String> verify(Plan plan, RateFinding climb) {

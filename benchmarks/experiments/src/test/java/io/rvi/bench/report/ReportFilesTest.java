@@ -2,20 +2,19 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.internal.documents.ReportData;
-import io.rvi.bench.internal.experiments.rate.RateAnalysis;
-import io.rvi.bench.internal.experiments.rate.RateTable;
-import io.rvi.bench.internal.figures.description.DescribedFigure;
-import io.rvi.bench.internal.figures.description.FigureIndex;
-import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.stored.samples.OperationLines;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Section;
+import io.rvi.bench.analysis.DescribedFigure;
+import io.rvi.bench.analysis.FigureIndex;
+import io.rvi.bench.analysis.Figures;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.OperationLines;
+import io.rvi.bench.experiment.rate.RateAnalysis;
+import io.rvi.bench.experiment.rate.RateTable;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.DecisionTable;
+import io.rvi.bench.figure.Figure;
+import io.rvi.bench.figure.FigureId;
 import io.rvi.bench.testing.Reports;
 import java.io.IOException;
 import java.io.StringReader;
@@ -73,8 +72,8 @@ final class ReportFilesTest {
     Bundle own = SharedRuns.copy(SharedRuns.of(1).directory(), directory);
     String digest = own.digest().orElseThrow();
     BundleWriter earlier = BundleWriter.reopen(own);
-    earlier.add(Section.DERIVED, "outages.csv", "another table\n");
-    earlier.add(Section.REPORT, "figures/gone.svg", "<svg/>");
+    earlier.add(BundleDirectory.DERIVED, "outages.csv", "another table\n");
+    earlier.add(BundleDirectory.REPORT, "figures/gone.svg", "<svg/>");
     earlier.close(own.validity(), own.reasons());
     Bundle old = Bundle.open(own.directory());
     assertThat(new Rederivation(old).verify()).isNotEmpty();
@@ -120,7 +119,7 @@ final class ReportFilesTest {
 
   @Test
   void shouldDrawEveryFigureOfARunThatMeasuredItAndGiveItsData() throws Exception {
-    FigureIndex book = new FigureIndex(bundle.figures());
+    FigureIndex figures = new FigureIndex(bundle.figures());
     for (String name :
         List.of(
             "tolerance",
@@ -138,7 +137,7 @@ final class ReportFilesTest {
       int count = 0;
       for (; marks.find(); count++) {
         FigureId id = FigureId.parse(marks.group(1));
-        assertThat(book.find(id)).as(name + " " + id).isPresent();
+        assertThat(figures.find(id)).as(name + " " + id).isPresent();
         assertThat(csv)
             .as(name)
             .contains(id.experiment() + "," + id.cell() + "," + id.metric() + ",");
@@ -190,15 +189,15 @@ final class ReportFilesTest {
         .anyMatch(line -> line.startsWith("isr-n3-none-1024,4000,false,2,0,2,not sustained,"))
         .anyMatch(line -> line.startsWith("isr-n3-none-1024,8000,false,0,0,0,,,,"));
     assertThat(bundle.read("derived/rate-trials.csv").lines()).hasSize(1 + 2 * 2 * 4);
-    FigureIndex book = new FigureIndex(bundle.figures());
+    FigureIndex figures = new FigureIndex(bundle.figures());
     FigureId missed = new FigureId("rate", "isr-n3-none-1024", "8000.p50");
-    assertThat(book.find(missed).orElseThrow().note()).isEqualTo("not tried: 4000/s was missed");
+    assertThat(figures.find(missed).orElseThrow().note()).isEqualTo("not tried: 4000/s was missed");
     FigureId sustained = new FigureId("rate", "isr-n3-none-1024", "sustained");
-    assertThat(book.find(sustained).orElseThrow().value()).isEqualTo(2_828);
-    assertThat(Provenance.of(bundle, book.find(sustained).orElseThrow()).raw())
+    assertThat(figures.find(sustained).orElseThrow().value()).isEqualTo(2_828);
+    assertThat(Provenance.of(bundle, figures.find(sustained).orElseThrow()).raw())
         .contains("raw/rate-isr-n3-none-1024/f01/rung-4000.csv.gz");
     FigureId ofOne = new FigureId("rate", "isr-n3-none-1024", "2000.p99");
-    assertThat(Provenance.of(bundle, book.find(ofOne).orElseThrow()).raw())
+    assertThat(Provenance.of(bundle, figures.find(ofOne).orElseThrow()).raw())
         .contains("raw/rate-isr-n3-none-1024/f00/rung-2000.hlog")
         .doesNotContain("raw/rate-isr-n3-none-1024/f00/rung-4000.hlog");
   }
@@ -244,7 +243,7 @@ final class ReportFilesTest {
   void shouldNameEveryPercentileByWhatItHoldsAndRefuseThoseThatFewOperationsDoNotCarry()
       throws IOException {
     Bundle one = SharedRuns.of(1);
-    FigureIndex book = new FigureIndex(one.figures());
+    FigureIndex figures = new FigureIndex(one.figures());
     List<Long> sorted = new ArrayList<>();
     OperationLines.read(
         one.directory().resolve("raw/isr-n3-none-1024/f00/latency.csv.gz"),
@@ -259,13 +258,14 @@ final class ReportFilesTest {
           new FigureId(
               "latency", "isr-n3-none-1024", "append.response.p" + Math.round(100 * quantile));
       int rank = (int) Math.ceil(quantile * sorted.size());
-      assertThat(book.find(id).orElseThrow().value())
+      assertThat(figures.find(id).orElseThrow().value())
           .as(id.toString())
           .isEqualTo(sorted.get(rank - 1) / 1e6);
     }
     FigureId tail = new FigureId("latency", "isr-n3-none-1024", "append.response.p99.99");
-    assertThat(book.find(tail).orElseThrow().value()).isNull();
-    assertThat(book.find(tail).orElseThrow().note()).isEqualTo("2000 operations do not carry it");
+    assertThat(figures.find(tail).orElseThrow().value()).isNull();
+    assertThat(figures.find(tail).orElseThrow().note())
+        .isEqualTo("2000 operations do not carry it");
   }
 
   @Test

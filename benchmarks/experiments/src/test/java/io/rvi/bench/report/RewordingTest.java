@@ -2,21 +2,20 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.judgements.StoredValues;
-import io.rvi.bench.internal.stored.MeaningFiles;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.legacy.Inferred;
-import io.rvi.bench.internal.stored.legacy.Upgrade;
-import io.rvi.bench.internal.stored.meaning.Problem;
-import io.rvi.bench.internal.stored.meaning.Qualifiers;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Section;
+import io.rvi.bench.analysis.Conditions;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.MeaningFiles;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.DecisionTable;
+import io.rvi.bench.figure.Problem;
+import io.rvi.bench.figure.Qualifiers;
 import io.rvi.bench.testing.Checkout;
+import io.rvi.bench.upgrade.Inferred;
+import io.rvi.bench.upgrade.Upgrade;
+import io.rvi.bench.verify.StoredValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -136,7 +135,7 @@ final class RewordingTest {
     }
     BundleWriter writer = BundleWriter.reopen(bundle);
     for (Map.Entry<String, String> file : files.entrySet()) {
-      writer.add(Section.DERIVED, file.getKey(), file.getValue());
+      writer.add(BundleDirectory.DERIVED, file.getKey(), file.getValue());
     }
     writer.close(bundle.validity(), bundle.reasons());
     return Bundle.open(bundle.directory());

@@ -2,8 +2,8 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.DecisionTable;
 import org.junit.jupiter.api.Test;
 
 final class RunJsonTest {

@@ -2,15 +2,12 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.documents.report.ReportDocument;
-import io.rvi.bench.internal.figures.description.FigureIndex;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.Citation;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureFiles;
-import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.analysis.FigureIndex;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.FigureFiles;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.FigureId;
 import java.io.IOException;
 import java.util.List;
 import org.jsoup.Jsoup;

@@ -2,28 +2,27 @@ package io.rvi.bench.report;
 
 import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
-import io.rvi.bench.experiment.AckAudit;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.DurabilityEvent;
-import io.rvi.bench.experiment.DurabilityFinding;
-import io.rvi.bench.experiment.DurabilityPlan;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.LossFinding;
-import io.rvi.bench.experiment.LossFinding.Revival;
-import io.rvi.bench.experiment.LossFinding.Stage;
-import io.rvi.bench.experiment.LossVariant;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.Planner;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.documents.ReportData;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.analysis.Conditions;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.FigureId;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.finding.AckAudit;
+import io.rvi.bench.finding.CellFinding;
+import io.rvi.bench.finding.DurabilityFinding;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.finding.LossFinding;
+import io.rvi.bench.finding.LossFinding.Revival;
+import io.rvi.bench.finding.LossFinding.Stage;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.DurabilityEvent;
+import io.rvi.bench.plan.DurabilityPlan;
+import io.rvi.bench.plan.LoadSpec;
+import io.rvi.bench.plan.LossVariant;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.run.Planner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -126,9 +125,10 @@ final class SampleLosses {
             1,
             100,
             null);
-    Shape shape = Shape.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(50).build();
+    LoadSpec loadSpec =
+        LoadSpec.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(50).build();
     return new RunData(
-        Planner.plan(Plan.builder("test").shape(shape).cells(wiped).durability(durability)),
+        Planner.plan(Plan.builder("test").loadSpec(loadSpec).cells(wiped).durability(durability)),
         new Findings(diskLosses, List.of(), List.of(), powerLosses, List.of(), List.of(), true),
         null);
   }

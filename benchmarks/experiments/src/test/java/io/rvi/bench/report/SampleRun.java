@@ -2,23 +2,21 @@ package io.rvi.bench.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rvi.bench.check.AppendOutcome;
-import io.rvi.bench.check.HistoryEvent;
-import io.rvi.bench.check.HistoryWriter;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Plans;
-import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.samples.OperationTimes;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.BundleIndex;
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Section;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleDirectory;
+import io.rvi.bench.bundle.BundleIndex;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.OperationTimes;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.history.AppendOutcome;
+import io.rvi.bench.history.HistoryEvent;
+import io.rvi.bench.history.HistoryWriter;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Plans;
 import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,7 +45,7 @@ public final class SampleRun {
   private static final int MEASURED_S = 4;
   private static final int RATE = 500;
   static final long OUTAGE_MS = 600;
-  private static final int RUNG_S = 3;
+  private static final int OFFERED_S = 3;
   private static final int CLIMBS_MAX = 2;
 
   private static final String CELL_LOAD = "latency";
@@ -133,20 +131,20 @@ public final class SampleRun {
     BundleWriter writer =
         BundleWriter.create(
             parent, Instant.parse("2026-01-02T03:04:05Z"), RunFiles.write(plan).getBytes(UTF_8));
-    writer.add(Section.CONFIG, "resolved.json", config());
+    writer.add(BundleDirectory.CONFIG, "resolved.json", config());
     writer.add(
-        Section.CONFIG,
+        BundleDirectory.CONFIG,
         "parity.json",
         "{\"linger\":{\"isr\":\"" + prefix + "0ms\",\"raft\":\"0ms\",\"equal\":true}}\n");
     writer.add(
-        Section.ENV,
+        BundleDirectory.ENV,
         "environment.json",
         "{\"machine\":{\"processors\":2},\"system\":{\"name\":\""
             + prefix
             + "made up\"},"
             + "\"jvm\":{},\"disk\":{\"fileSystem\":\"none\"},\"source\":{},\"libraries\":{}}\n");
     String found = Json.text(findings(writer));
-    writer.add(Section.RAW, "findings.json", found);
+    writer.add(BundleDirectory.RAW, "findings.json", found);
     writer.seal();
     Findings findings = RunFiles.read(found, Findings.class);
     Derived derived = new RunReport(new RunData(plan, findings, writer.directory())).derive();
@@ -160,7 +158,7 @@ public final class SampleRun {
     BundleWriter again = BundleWriter.reopen(bare);
     derived.write(again);
     for (Map.Entry<String, String> entry : report.entrySet()) {
-      again.add(Section.REPORT, entry.getKey(), entry.getValue());
+      again.add(BundleDirectory.REPORT, entry.getKey(), entry.getValue());
     }
     again.close(Validity.DEGRADED, reasons);
     new BundleIndex(parent).update();
@@ -203,7 +201,7 @@ public final class SampleRun {
     List.of("isr", "raft")
         .forEach(backend -> cell(offered.addObject(), backend, 3).put("crashes", false));
     rate.putArray("ladder").add(500).add(2_000).add(4_000).add(8_000);
-    rate.put("length", "PT" + RUNG_S + "S").put("warmUp", "PT1S").put("latencyMax", "PT0.05S");
+    rate.put("length", "PT" + OFFERED_S + "S").put("warmUp", "PT1S").put("latencyMax", "PT0.05S");
     rate.put("steps", 1).put("clusters", Math.min(repetitions, CLIMBS_MAX));
     return root;
   }
@@ -257,12 +255,13 @@ public final class SampleRun {
       for (int fork = 0; fork < Math.min(repetitions, CLIMBS_MAX); fork++) {
         String cell = backend + "-n3-none-1024";
         ObjectNode climb = climbs.addObject().put("cell", cell).put("fork", fork);
-        ArrayNode rungs = climb.putArray("rungs");
+        ArrayNode offeredRates = climb.putArray("rungs");
         for (int rate : new int[] {500, 2_000, 4_000, 2_828}) {
           Load load =
-              new Load("rung-" + rate, rate, RUNG_S - WARM_UP_S, backend.equals("isr") ? 0.3 : 0.9);
+              new Load(
+                  "rung-" + rate, rate, OFFERED_S - WARM_UP_S, backend.equals("isr") ? 0.3 : 0.9);
           String directory = String.format(Locale.ROOT, "rate-%s/f%02d/", cell, fork);
-          rungs
+          offeredRates
               .addObject()
               .put("rate", rate)
               .put("step", rate == 2_828)

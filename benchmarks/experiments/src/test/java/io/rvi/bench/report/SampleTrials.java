@@ -2,8 +2,8 @@ package io.rvi.bench.report;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.bundle.BundleWriter;
+import io.rvi.bench.bundle.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

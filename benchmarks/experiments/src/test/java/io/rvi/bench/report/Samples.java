@@ -1,31 +1,29 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.DecisionTable.Faults;
-import io.rvi.bench.experiment.DecisionTable.Load;
-import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.experiment.DecisionTable.Tolerance;
-import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.documents.ReportData;
-import io.rvi.bench.internal.documents.render.TextRenderer;
-import io.rvi.bench.internal.documents.report.FirstScreen;
-import io.rvi.bench.internal.experiments.latency.LatencyAnalysis;
-import io.rvi.bench.internal.experiments.tolerance.ToleranceFigures;
-import io.rvi.bench.internal.figures.description.DescribedFigure;
-import io.rvi.bench.internal.figures.description.FigureIndex;
-import io.rvi.bench.internal.stored.RecordedEnvironment;
-import io.rvi.bench.internal.stored.RecordedParity;
-import io.rvi.bench.internal.stored.RecordedSettings;
-import io.rvi.bench.internal.stored.legacy.Inferred;
-import io.rvi.bench.internal.stored.meaning.Meanings;
-import io.rvi.bench.internal.stored.meaning.Qualifiers;
-import io.rvi.bench.internal.stored.plan.Rules;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.analysis.Conditions;
+import io.rvi.bench.analysis.DescribedFigure;
+import io.rvi.bench.analysis.FigureIndex;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RecordedEnvironment;
+import io.rvi.bench.bundle.RecordedParity;
+import io.rvi.bench.bundle.RecordedSettings;
+import io.rvi.bench.experiment.latency.LatencyAnalysis;
+import io.rvi.bench.experiment.tolerance.ToleranceFigures;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.DecisionTable;
+import io.rvi.bench.figure.DecisionTable.Faults;
+import io.rvi.bench.figure.DecisionTable.Load;
+import io.rvi.bench.figure.DecisionTable.Row;
+import io.rvi.bench.figure.DecisionTable.Tolerance;
+import io.rvi.bench.figure.Figure;
+import io.rvi.bench.figure.Meanings;
+import io.rvi.bench.figure.Qualifiers;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Rules;
+import io.rvi.bench.render.TextRenderer;
+import io.rvi.bench.upgrade.Inferred;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +34,7 @@ import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
 
 /** Made-up tables for tests; none of their numbers was measured. */
-final class Samples {
+public final class Samples {
   private Samples() {}
 
   static DecisionTable table(Row... rows) {
@@ -85,7 +83,8 @@ final class Samples {
     return conditions(standing, "{}", "{}");
   }
 
-  static Conditions conditions(Conditions.Standing standing, String config, String environment) {
+  public static Conditions conditions(
+      Conditions.Standing standing, String config, String environment) {
     RecordedSettings settings = RecordedSettings.of(Json.parse(config));
     return new Conditions(
         standing,
@@ -95,7 +94,8 @@ final class Samples {
         settings.command());
   }
 
-  static ReportData data(DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
+  public static ReportData data(
+      DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
     Qualifiers qualifiers = qualifiers(table, figures, conditions);
     return new ReportData(
         table,
@@ -141,10 +141,10 @@ final class Samples {
     return TextRenderer.render(new FirstScreen(Analyses.all(), data(table)).terminal(), width);
   }
 
-  static ReportData declaring(ReportData data, Map<String, Cell.Declaration> declarations) {
+  public static ReportData declaring(ReportData data, Map<String, Cell.Declaration> declarations) {
     return new ReportData(
         data.table(),
-        data.book(),
+        data.figures(),
         data.meanings(),
         data.qualifiers(),
         data.differences(),
@@ -165,7 +165,7 @@ final class Samples {
     return Objects.requireNonNull(ReportFiles.of(data).get(path), path);
   }
 
-  static Element page(ReportData data) {
+  public static Element page(ReportData data) {
     return Jsoup.parse(file(data, ReportFiles.HTML));
   }
 
@@ -182,7 +182,7 @@ final class Samples {
   }
 
   /** Returns the values in the summary rows with this name, without their intervals. */
-  static List<String> values(Element page, String name) {
+  public static List<String> values(Element page, String name) {
     return page.expectFirst(".summary").select("tbody tr").stream()
         .filter(row -> row.child(0).text().startsWith(name))
         .flatMap(row -> row.select("td > a").eachText().stream())

@@ -1,6 +1,6 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.result.Bundle;
+import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 /**
  * Sample bundles that are written once per JVM. A test that modifies a bundle must work on a copy.
  */
-final class SharedRuns {
+public final class SharedRuns {
   /**
    * The ids of two committed bundles: the preset {@code standard} on cold JVMs, and a default run.
    */
   static final String STANDARD = "20261218T173512Z-b20d1058";
 
-  static final String DEFAULT = "20261225T044204Z-aeca36ea";
+  public static final String DEFAULT = "20261225T044204Z-aeca36ea";
 
   /** The id of the latest bundle of the preset {@code standard}. */
   static final String HEADLINE = "20261229T021101Z-02299a9a";
@@ -70,7 +70,7 @@ final class SharedRuns {
     return Objects.requireNonNull(report.get(file), file);
   }
 
-  static Bundle copy(Path source, Path parent) throws IOException {
+  public static Bundle copy(Path source, Path parent) throws IOException {
     Path target = parent.resolve(source.getFileName());
     try (Stream<Path> files = Files.walk(source)) {
       for (Path file : files.toList()) {

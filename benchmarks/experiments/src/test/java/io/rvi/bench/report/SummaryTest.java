@@ -2,18 +2,15 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.internal.documents.ReportData;
-import io.rvi.bench.internal.documents.render.TextRenderer;
-import io.rvi.bench.internal.documents.report.FirstScreen;
-import io.rvi.bench.internal.documents.report.Summary;
-import io.rvi.bench.report.Conditions.Standing;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Validity;
+import io.rvi.bench.analysis.Conditions.Standing;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.DecisionTable;
+import io.rvi.bench.figure.DecisionTable.Row;
+import io.rvi.bench.figure.Figure;
+import io.rvi.bench.figure.FigureId;
+import io.rvi.bench.figure.Validity;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.render.TextRenderer;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
@@ -35,7 +32,7 @@ final class SummaryTest {
     List<String> reasons = IntStream.range(0, 30).mapToObj(i -> "host " + i + " was lost").toList();
     Standing standing = new Standing("id", "0123456789abcdef", Validity.INVALID, reasons);
     ReportData data =
-        Samples.data(data().table(), data().book().all(), Samples.conditions(standing));
+        Samples.data(data().table(), data().figures().all(), Samples.conditions(standing));
 
     assertThat(Samples.page(data).select(".problems li").eachText()).isEqualTo(reasons);
     assertThat(new FirstScreen(List.of(), data).quotation(""))
@@ -196,7 +193,7 @@ final class SummaryTest {
             "hosts share a kernel");
     Standing standing = new Standing("id", "0123456789abcdef", Validity.DEGRADED, reasons);
     ReportData data =
-        Samples.data(data().table(), data().book().all(), Samples.conditions(standing));
+        Samples.data(data().table(), data().figures().all(), Samples.conditions(standing));
 
     assertThat(values(data, "Stall: leader crash")).containsExactly("612 ms*†", "612 ms†");
     assertThat(new FirstScreen(List.of(), data).quotation(""))
@@ -209,7 +206,7 @@ final class SummaryTest {
     List<String> reasons = List.of("rate, raft-n3-none-1024: SATURATED");
     Standing standing = new Standing("id", "0123456789abcdef", Validity.DEGRADED, reasons);
     ReportData data =
-        Samples.data(data().table(), data().book().all(), Samples.conditions(standing));
+        Samples.data(data().table(), data().figures().all(), Samples.conditions(standing));
 
     assertThat(new FirstScreen(List.of(), data).quotation(""))
         .contains("the offered rate was not reached");
@@ -241,7 +238,7 @@ final class SummaryTest {
 
     Element page =
         Samples.page(
-            Samples.data(data().table(), data().book().all(), Samples.conditions(standing)));
+            Samples.data(data().table(), data().figures().all(), Samples.conditions(standing)));
 
     assertThat(page.select("p.warning + .problems").text())
         .contains(reason)

@@ -2,10 +2,10 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.figures.description.FigureIndex;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureId;
+import io.rvi.bench.analysis.FigureIndex;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.figure.CitedFigure;
+import io.rvi.bench.figure.FigureId;
 import io.rvi.bench.testing.Reports;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,18 +27,18 @@ final class TraceTest {
   private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
 
   private static Bundle bundle;
-  private static FigureIndex book;
+  private static FigureIndex figures;
 
   @BeforeAll
   static void write() throws IOException {
     bundle = SharedRuns.of(10);
-    book = new FigureIndex(bundle.figures());
+    figures = new FigureIndex(bundle.figures());
   }
 
   @Test
   void shouldTraceEveryFigureToFilesThatTheManifestLists() throws IOException {
-    assertThat(book.all()).hasSizeGreaterThan(300);
-    for (CitedFigure figure : book.all()) {
+    assertThat(figures.all()).hasSizeGreaterThan(300);
+    for (CitedFigure figure : figures.all()) {
       Provenance provenance = Provenance.of(bundle, figure);
       assertThat(bundle.sha256(provenance.derived())).as(figure.id().toString()).isPresent();
       assertThat(provenance.raw()).as(figure.id().toString()).isNotEmpty();
@@ -65,7 +65,7 @@ final class TraceTest {
       assertShows(text, cells.group(2).split(" ", -1));
       traced++;
     }
-    assertThat(traced).isGreaterThan(book.ofSeveralTrials().size());
+    assertThat(traced).isGreaterThan(figures.ofSeveralTrials().size());
   }
 
   @Test
@@ -75,7 +75,7 @@ final class TraceTest {
             .matcher(bundle.read("report/report.html"));
     int count = 0;
     for (; marks.find(); count++) {
-      assertThat(book.find(FigureId.parse(marks.group(1)))).as(marks.group(1)).isPresent();
+      assertThat(figures.find(FigureId.parse(marks.group(1)))).as(marks.group(1)).isPresent();
     }
     assertThat(count).isGreaterThan(100);
   }
@@ -105,7 +105,7 @@ final class TraceTest {
     Matcher ids = Pattern.compile("`(\\w+/[^`<]+/[^`]+)`").matcher(markdown);
     int count = 0;
     for (; ids.find(); count++) {
-      assertThat(book.find(FigureId.parse(ids.group(1)))).as(ids.group(1)).isPresent();
+      assertThat(figures.find(FigureId.parse(ids.group(1)))).as(ids.group(1)).isPresent();
     }
     assertThat(count).isPositive();
   }
@@ -121,8 +121,8 @@ final class TraceTest {
       shown.add(Double.valueOf(numbers.group()));
     }
     for (int i = 0; i < ids.length; i++) {
-      assertThat(book.find(FigureId.parse(ids[i]))).as(ids[i]).isPresent();
-      CitedFigure figure = book.find(FigureId.parse(ids[i])).orElseThrow();
+      assertThat(figures.find(FigureId.parse(ids[i]))).as(ids[i]).isPresent();
+      CitedFigure figure = figures.find(FigureId.parse(ids[i])).orElseThrow();
       Double value = figure.value();
       if (value == null) {
         assertThat(text).as(ids[i]).matches("-|n/a");

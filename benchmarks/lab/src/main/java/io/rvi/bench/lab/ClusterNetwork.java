@@ -1,9 +1,8 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.internal.Addresses;
-import io.rvi.bench.lab.internal.Cleanup;
-import io.rvi.bench.lab.internal.Placement;
+import io.rvi.bench.host.Connections;
+import io.rvi.bench.host.Party;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;

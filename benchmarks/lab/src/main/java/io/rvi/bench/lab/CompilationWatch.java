@@ -1,7 +1,7 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.internal.server.ServerLine;
+import io.rvi.bench.os.LabException;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;

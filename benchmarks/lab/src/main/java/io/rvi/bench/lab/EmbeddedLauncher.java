@@ -1,8 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.server.Server;
-import io.rvi.bench.lab.internal.server.ZooKeeperHost;
-import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
+import io.rvi.bench.os.LabException;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;

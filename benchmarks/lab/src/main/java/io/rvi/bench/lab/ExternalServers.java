@@ -1,9 +1,8 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.internal.Placement;
-import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.lab.internal.server.ServerSlot;
+import io.rvi.bench.host.Party;
+import io.rvi.bench.remote.Fleet;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;

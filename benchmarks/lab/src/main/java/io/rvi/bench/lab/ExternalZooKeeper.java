@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.os.LabException;
 import io.rvi.spi.StartException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,10 +1,5 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.server.NodeFile;
-import io.rvi.bench.lab.internal.server.Server;
-import io.rvi.bench.lab.internal.server.ServerJson;
-import io.rvi.bench.lab.internal.server.ServerLine;
-import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;

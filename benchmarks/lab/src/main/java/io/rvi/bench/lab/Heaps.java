@@ -1,7 +1,7 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.internal.server.ServerLine;
+import io.rvi.bench.os.LabException;
 
 /** The heaps of a cluster's nodes. */
 public final class Heaps {

@@ -1,6 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.os.Linux;
 import java.util.ArrayList;
 import java.util.List;
 

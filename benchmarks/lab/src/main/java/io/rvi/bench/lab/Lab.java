@@ -1,12 +1,7 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Placement;
-import io.rvi.bench.lab.internal.RunDirectory;
-import io.rvi.bench.lab.internal.Testbed;
-import io.rvi.bench.lab.internal.backend.BackendPath;
-import io.rvi.bench.lab.internal.host.LocalHost;
-import io.rvi.bench.lab.internal.secret.PrivateText;
-import io.rvi.bench.lab.internal.server.ClassArchive;
+import io.rvi.bench.host.LocalHost;
+import io.rvi.bench.os.PrivateText;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;

@@ -1,8 +1,5 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Placement;
-import io.rvi.bench.lab.internal.server.Server;
-import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;

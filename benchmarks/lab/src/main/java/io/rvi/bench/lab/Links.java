@@ -1,15 +1,15 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.Place;
-import io.rvi.bench.internal.host.Relay;
-import io.rvi.bench.internal.host.Relays;
-import io.rvi.bench.lab.internal.Cleanup;
-import io.rvi.bench.lab.internal.Placement;
-import io.rvi.bench.lab.internal.host.LocalRelays;
-import io.rvi.bench.lab.link.CutStyle;
-import io.rvi.bench.lab.link.Direction;
-import io.rvi.bench.lab.link.Link;
-import io.rvi.bench.lab.link.LinkShape;
+import io.rvi.bench.host.Connections;
+import io.rvi.bench.host.LocalRelays;
+import io.rvi.bench.host.Party;
+import io.rvi.bench.host.Place;
+import io.rvi.bench.host.Relay;
+import io.rvi.bench.host.Relays;
+import io.rvi.bench.link.CutStyle;
+import io.rvi.bench.link.Direction;
+import io.rvi.bench.link.Link;
+import io.rvi.bench.link.LinkShape;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.util.HashMap;

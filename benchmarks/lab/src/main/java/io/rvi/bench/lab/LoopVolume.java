@@ -1,8 +1,9 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.host.Commands;
-import io.rvi.bench.lab.internal.host.Linux;
-import io.rvi.bench.lab.internal.host.Posix;
+import io.rvi.bench.os.Commands;
+import io.rvi.bench.os.LabException;
+import io.rvi.bench.os.Linux;
+import io.rvi.bench.os.Posix;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

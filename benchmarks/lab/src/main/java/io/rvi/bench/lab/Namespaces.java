@@ -1,9 +1,12 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.host.Commands;
-import io.rvi.bench.lab.internal.host.Linux;
-import io.rvi.bench.lab.internal.host.Posix;
-import io.rvi.bench.lab.link.CutStyle;
+import io.rvi.bench.host.Connections;
+import io.rvi.bench.host.Party;
+import io.rvi.bench.link.CutStyle;
+import io.rvi.bench.os.Commands;
+import io.rvi.bench.os.LabException;
+import io.rvi.bench.os.Linux;
+import io.rvi.bench.os.Posix;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.io.IOException;

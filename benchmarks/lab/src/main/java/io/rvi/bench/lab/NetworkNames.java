@@ -1,8 +1,8 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Cleanup;
-import io.rvi.bench.lab.internal.host.Commands;
-import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.os.Commands;
+import io.rvi.bench.os.LabException;
+import io.rvi.bench.os.Linux;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;

@@ -1,10 +1,10 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.internal.host.Place;
-import io.rvi.bench.lab.internal.Cleanup;
-import io.rvi.bench.lab.internal.Placement;
-import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.host.LocalHost;
+import io.rvi.bench.host.Party;
+import io.rvi.bench.host.Place;
+import io.rvi.bench.os.LabException;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;

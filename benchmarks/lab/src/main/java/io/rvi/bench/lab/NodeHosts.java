@@ -1,7 +1,7 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.host.Host;
 import java.util.OptionalLong;
 
 /** Gives the harness's own experiments access to a node's machine. */

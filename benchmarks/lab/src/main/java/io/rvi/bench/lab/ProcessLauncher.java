@@ -1,18 +1,8 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Cleanup;
-import io.rvi.bench.lab.internal.disk.SimulatedDisk;
-import io.rvi.bench.lab.internal.host.ChildJvm;
-import io.rvi.bench.lab.internal.host.Watchdog;
-import io.rvi.bench.lab.internal.server.ExternalServer;
-import io.rvi.bench.lab.internal.server.HostLauncher;
-import io.rvi.bench.lab.internal.server.JvmProbe;
-import io.rvi.bench.lab.internal.server.NodeFile;
-import io.rvi.bench.lab.internal.server.ProcessServer;
-import io.rvi.bench.lab.internal.server.Server;
-import io.rvi.bench.lab.internal.server.ServerJson;
-import io.rvi.bench.lab.internal.server.ZooKeeperFile;
-import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
+import io.rvi.bench.host.SimulatedDisk;
+import io.rvi.bench.host.Watchdog;
+import io.rvi.bench.os.ChildJvm;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;
@@ -43,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * n1.log}), its GC log since the last start ({@code n1.gc.log}) and, while it runs, its process
  * record ({@code n1.pid}).
  */
-final class ProcessLauncher implements Launcher, HostLauncher {
+public final class ProcessLauncher implements Launcher, HostLauncher {
   /**
    * The JVM options of a ZooKeeper server. A small JVM is enough, because ZooKeeper holds only a
    * few kilobytes of state.
@@ -97,7 +87,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
    * Returns a launcher whose servers all die with this JVM, even if they are paused. It is meant
    * for hosts where there may be no later run to clean up.
    */
-  static ProcessLauncher guarded(Path directory, JvmSpec jvm) {
+  public static ProcessLauncher guarded(Path directory, JvmSpec jvm) {
     ProcessLauncher launcher =
         new ProcessLauncher(directory, jvm, null, SimulatedDisk.NONE, name -> List.of());
     launcher.guardsAll = true;

@@ -1,14 +1,7 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Cleanup;
-import io.rvi.bench.lab.internal.Placement;
-import io.rvi.bench.lab.internal.fleet.RemoteHost;
-import io.rvi.bench.lab.internal.server.HostLauncher;
-import io.rvi.bench.lab.internal.server.HostLaunchers;
-import io.rvi.bench.lab.internal.server.NodeFile;
-import io.rvi.bench.lab.internal.server.Server;
-import io.rvi.bench.lab.internal.server.ZooKeeperFile;
-import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
+import io.rvi.bench.host.Party;
+import io.rvi.bench.remote.RemoteHost;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;

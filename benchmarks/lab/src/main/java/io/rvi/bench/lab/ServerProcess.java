@@ -1,11 +1,5 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Timeouts;
-import io.rvi.bench.lab.internal.server.NodeFile;
-import io.rvi.bench.lab.internal.server.ServerJson;
-import io.rvi.bench.lab.internal.server.ServerLine;
-import io.rvi.bench.lab.internal.server.ZooKeeperFile;
-import io.rvi.bench.lab.internal.server.ZooKeeperHost;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeStatus;

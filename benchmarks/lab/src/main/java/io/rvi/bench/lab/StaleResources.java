@@ -1,8 +1,7 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.RunDirectory;
-import io.rvi.bench.lab.internal.Timeouts;
-import io.rvi.bench.lab.internal.host.DataFiles;
+import io.rvi.bench.host.DataFiles;
+import io.rvi.bench.os.LabException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
  * Removes the processes, networks, mounts and directories that killed runs left behind. Two labs
  * may clean up the same run concurrently.
  */
-final class StaleResources {
+public final class StaleResources {
   private static final System.Logger LOGGER = System.getLogger(StaleResources.class.getName());
 
   private StaleResources() {}
@@ -25,7 +24,7 @@ final class StaleResources {
    *
    * @throws LabException if something cannot be removed; the message names it
    */
-  static void clear(Path base) {
+  public static void clear(Path base) {
     if (!Files.isDirectory(base)) {
       return;
     }

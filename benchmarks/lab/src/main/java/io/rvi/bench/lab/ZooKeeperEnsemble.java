@@ -1,13 +1,8 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.internal.Addresses;
-import io.rvi.bench.lab.internal.Cleanup;
-import io.rvi.bench.lab.internal.Placement;
-import io.rvi.bench.lab.internal.backend.SyncLimit;
-import io.rvi.bench.lab.internal.server.ParallelStart;
-import io.rvi.bench.lab.internal.server.ServerSlot;
-import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
+import io.rvi.bench.host.Party;
+import io.rvi.bench.os.LabException;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.util.ArrayList;

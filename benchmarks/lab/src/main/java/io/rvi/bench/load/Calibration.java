@@ -1,6 +1,6 @@
 package io.rvi.bench.load;
 
-import io.rvi.bench.model.Delay;
+import io.rvi.bench.model.DelayDistribution;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +64,8 @@ public record Calibration(
     }
 
     /** This distribution as a delay in seconds, interpolated linearly between the quantiles. */
-    public Delay delay() {
-      return Delay.ofQuantiles(
+    public DelayDistribution delay() {
+      return DelayDistribution.ofQuantiles(
           shares.stream().mapToDouble(Double::doubleValue).toArray(),
           quantilesUs.stream().mapToDouble(us -> us / 1e6).toArray());
     }

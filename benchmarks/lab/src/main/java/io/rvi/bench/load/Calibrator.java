@@ -1,6 +1,6 @@
 package io.rvi.bench.load;
 
-import io.rvi.bench.lab.internal.disk.SimulatedDisk;
+import io.rvi.bench.host.SimulatedDisk;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,6 @@
 package io.rvi.bench.load;
 
 import io.rvi.api.LogException;
-import io.rvi.bench.load.internal.Refusals;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.rvi.bench.load;
 
-import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.os.Linux;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,5 @@
 package io.rvi.bench.load;
 
-import io.rvi.bench.load.internal.SenderCosts;
-import io.rvi.bench.load.internal.ShortRounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

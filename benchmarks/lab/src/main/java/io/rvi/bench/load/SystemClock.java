@@ -1,6 +1,6 @@
 package io.rvi.bench.load;
 
-import io.rvi.bench.lab.internal.host.TimedWaits;
+import io.rvi.bench.os.TimedWaits;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.concurrent.Semaphore;

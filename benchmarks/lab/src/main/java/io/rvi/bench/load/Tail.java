@@ -5,7 +5,7 @@ import io.rvi.api.Consistency;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.LogException;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.lab.internal.host.TimedWaits;
+import io.rvi.bench.os.TimedWaits;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

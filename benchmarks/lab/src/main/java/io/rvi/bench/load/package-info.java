@@ -9,6 +9,11 @@
  * <p>The open loop records one entry per operation in an {@link io.rvi.bench.load.OperationLog}.
  * Percentiles, interval logs and outages are all computed from that log, so they describe the same
  * operations. Start reading at {@code OpenLoop}.
+ *
+ * <p>{@code WarmUp} precedes every measurement of a time or a rate. It applies load until JIT
+ * compilation has subsided and latency has stopped falling, or until it reaches a time limit.
+ * {@code IntervalLoop} is the open loop for loads that are too long or too fast to keep a time for
+ * each operation.
  */
 @NullMarked
 package io.rvi.bench.load;

@@ -10,7 +10,7 @@ import org.apache.commons.math3.special.Beta;
  * <p>Response times are independent and identically distributed.
  */
 @FunctionalInterface
-public interface AckWait {
+interface AckWait {
 
   /**
    * Returns the probability that the wait is over.

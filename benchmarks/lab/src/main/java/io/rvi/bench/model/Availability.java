@@ -1,6 +1,5 @@
 package io.rvi.bench.model;
 
-import io.rvi.bench.model.internal.MarkovChain;
 import java.util.Arrays;
 import org.apache.commons.math3.util.CombinatoricsUtils;
 
@@ -14,7 +13,7 @@ import org.apache.commons.math3.util.CombinatoricsUtils;
  * @param repairRate the repair rate of one node, 1/MTTR in the same unit; for ISR, repair includes
  *     catching up
  */
-public record Availability(double failureRate, double repairRate) {
+record Availability(double failureRate, double repairRate) {
   private static final double MINUTES_PER_YEAR = 525_960;
 
   /** Returns the fraction of time in which a given node is down. */

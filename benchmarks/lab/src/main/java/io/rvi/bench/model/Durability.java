@@ -1,7 +1,7 @@
 package io.rvi.bench.model;
 
 /** Models the permanent loss of records. */
-public final class Durability {
+final class Durability {
   private Durability() {}
 
   /**

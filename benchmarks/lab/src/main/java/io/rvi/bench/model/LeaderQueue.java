@@ -8,7 +8,7 @@ package io.rvi.bench.model;
  *
  * @param serviceS the leader's service time per record, above 0
  */
-public record LeaderQueue(double serviceS) {
+record LeaderQueue(double serviceS) {
 
   /** Returns the rate at which the leader is saturated. */
   public double rateMax() {

@@ -4,8 +4,6 @@ import io.rvi.bench.model.Scenario.Delays;
 import io.rvi.bench.model.Scenario.Failures;
 import io.rvi.bench.model.Scenario.Load;
 import io.rvi.bench.model.Scenario.Persistence;
-import io.rvi.bench.model.internal.AppendLatency;
-import io.rvi.bench.model.internal.Forecast;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +116,7 @@ public record Outlook(
    */
   public static Latency latency(Load load, Delays delays, Protocol protocol, int replicas) {
     boolean isPolled = protocol == Protocol.IN_SYNC_SET && !delays.isFetchPipelined();
-    return AppendLatency.of(load, delays, replicas, protocol.followers(replicas), isPolled);
+    return LeaderLatency.of(load, delays, replicas, protocol.followers(replicas), isPolled);
   }
 
   private static Writes writes(Failures failures, Protocol protocol, int replicas, int min) {

@@ -43,9 +43,9 @@ public record Scenario(Optional<Integer> minInSync, Load load, Delays delays, Fa
   public record Delays(
       double clientRtt,
       double serviceS,
-      Delay linkRtt,
+      DelayDistribution linkRtt,
       double linkBytesPerSecond,
-      Delay fsync,
+      DelayDistribution fsync,
       boolean isFetchPipelined) {}
 
   /**

@@ -3,7 +3,8 @@ package io.rvi.bench.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.internal.host.Commands;
+import io.rvi.bench.host.Party;
+import io.rvi.bench.os.Commands;
 import io.rvi.spi.StartException;
 import io.rvi.spi.server.ServerId;
 import java.nio.file.Path;

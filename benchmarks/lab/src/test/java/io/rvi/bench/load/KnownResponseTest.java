@@ -4,7 +4,7 @@ import static io.rvi.bench.load.ScriptedLog.ONE_MS_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.rvi.bench.model.Delay;
+import io.rvi.bench.model.DelayDistribution;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -64,7 +64,7 @@ final class KnownResponseTest {
   void shouldReportTheQuantilesOfALogNormalResponse(double quantile) throws Exception {
     // given response times that include each quantile of the distribution once, in a seeded random
     // order
-    Delay truth = Delay.logNormal(2, 0.6);
+    DelayDistribution truth = DelayDistribution.logNormal(2, 0.6);
     int count = 50_000;
     List<Long> responses = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -124,7 +124,7 @@ final class KnownResponseTest {
 
   @Test
   void shouldCountFailuresApartFromALogNormalResponse() throws Exception {
-    Delay truth = Delay.logNormal(2, 0.6);
+    DelayDistribution truth = DelayDistribution.logNormal(2, 0.6);
     Random random = new Random(3);
     ScriptedLog log =
         new ScriptedLog(

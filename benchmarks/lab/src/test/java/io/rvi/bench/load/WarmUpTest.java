@@ -5,11 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.ErrorCode;
 import io.rvi.api.NotCommittedException;
-import io.rvi.bench.lab.LabException;
-import io.rvi.bench.load.warmup.WarmUp;
-import io.rvi.bench.load.warmup.WarmUpCurve;
-import io.rvi.bench.load.warmup.WarmUpLimits;
-import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.bench.os.LabException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -102,14 +98,14 @@ final class WarmUpTest {
     WarmUp warmUp = warmUp(AUTOMATIC, i -> i >= 8 && i < 8 + compiling ? 400 : 0);
     assertThat(warmUp.apply(load(1, i -> 1)).windows()).hasSize(8);
 
-    WarmUpCurve curve = warmUp.forFurtherShape().applyWhileCompiling(load(1, i -> 1));
+    WarmUpCurve curve = warmUp.forFurtherLoad().applyWhileCompiling(load(1, i -> 1));
 
     assertThat(curve.windows()).hasSize(windows);
     assertThat(curve.steady()).isEqualTo(steady);
   }
 
   @Test
-  void shouldJudgeEachLoadShapeByItsOwnWindows() throws InterruptedException {
+  void shouldJudgeEachLoadByItsOwnWindows() throws InterruptedException {
     WarmUp warmUp = warmUp(AUTOMATIC, i -> 0);
     int first = warmUp.apply(load(1, i -> 1)).windows().size();
 
@@ -135,7 +131,7 @@ final class WarmUpTest {
 
     assertThat(curve.windows()).hasSize(40).filteredOn(w -> w.load().equals("replay")).hasSize(10);
     assertThat(curve.steady()).isEqualTo(steady);
-    assertThat(warmUp.forFurtherShape().apply(load(1, i -> 1)).steady()).isEqualTo(steady);
+    assertThat(warmUp.forFurtherLoad().apply(load(1, i -> 1)).steady()).isEqualTo(steady);
   }
 
   @Test

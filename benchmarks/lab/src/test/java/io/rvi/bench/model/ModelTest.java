@@ -14,8 +14,8 @@ class ModelTest {
   private static final Percentage ROUNDING = Percentage.withPercentage(0.01);
 
   /** The fdatasync time of a cloud disk in microseconds, taken from published fio percentiles. */
-  private static final Delay FSYNC =
-      Delay.ofQuantiles(
+  private static final DelayDistribution FSYNC =
+      DelayDistribution.ofQuantiles(
           new double[] {
             0, .03, .05, .10, .20, .30, .40, .50, .60, .70, .80, .90, .95, .99, .995, .999
           },
@@ -42,7 +42,7 @@ class ModelTest {
 
   @Test
   void shouldPredictFromSamples() {
-    Delay follower = Delay.ofSamples(new double[] {10, 1, 3, 2, 4});
+    DelayDistribution follower = DelayDistribution.ofSamples(new double[] {10, 1, 3, 2, 4});
 
     assertThat(DoubleStream.of(0.1, 0.3, 0.5, 0.7, 0.9).map(follower::quantile))
         .containsExactly(1.0, 2.0, 3.0, 4.0, 10.0);
@@ -51,7 +51,7 @@ class ModelTest {
   @ParameterizedTest
   @CsvSource({".707107, .6934", ".292893, .3606", ".994987, 2.3439", ".9, 1.0787"})
   void shouldGiveTheQuantilesOfALogNormalFollower(double share, double time) {
-    assertThat(Delay.logNormal(0.5, 0.6).quantile(share)).isCloseTo(time, within(1e-4));
+    assertThat(DelayDistribution.logNormal(0.5, 0.6).quantile(share)).isCloseTo(time, within(1e-4));
   }
 
   @ParameterizedTest

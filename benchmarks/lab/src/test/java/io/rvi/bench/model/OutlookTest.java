@@ -26,8 +26,8 @@ final class OutlookTest {
       new Failures(
           1_000 * HOUR, HOUR, 0.01, HOUR, 720 * HOUR, 16, 0.5, 3, 438_000 * HOUR, 6 * HOUR, 120);
 
-  private static final Delay FSYNC_US =
-      Delay.ofQuantiles(
+  private static final DelayDistribution FSYNC_US =
+      DelayDistribution.ofQuantiles(
           new double[] {
             0, .01, .05, .10, .20, .30, .40, .50, .60, .70, .80, .90, .95, .99, .995, .999
           },
@@ -36,7 +36,12 @@ final class OutlookTest {
           });
 
   private static Outlook.Latency latency(
-      Protocol protocol, int replicas, Load load, Delay link, Delay fsync, boolean isPipelined) {
+      Protocol protocol,
+      int replicas,
+      Load load,
+      DelayDistribution link,
+      DelayDistribution fsync,
+      boolean isPipelined) {
     Delays delays = new Delays(NEXT_TO_NOTHING, NEXT_TO_NOTHING, link, 1_250e6, fsync, isPipelined);
     Scenario scenario = new Scenario(Optional.of(1), load, delays, FAILURES);
     return Outlook.of(scenario, protocol, replicas).latency();
@@ -54,7 +59,7 @@ final class OutlookTest {
     Load load = new Load(1, 1_024, Persistence.NONE);
 
     Outlook.Latency latency =
-        latency(protocol, replicas, load, Delay.logNormal(0.5e-3, 0.6), u -> 1, true);
+        latency(protocol, replicas, load, DelayDistribution.logNormal(0.5e-3, 0.6), u -> 1, true);
 
     assertThat(latency.p50Ms()).isCloseTo(p50Ms, Percentage.withPercentage(1));
     assertThat(latency.p99Ms()).isCloseTo(p99Ms, Percentage.withPercentage(1));
@@ -83,7 +88,7 @@ final class OutlookTest {
   @CsvSource({"1, 20.2", "10000, 30", "10000000, 30"})
   void shouldLetARecordWaitForTheFetchThatIsUnderWay(double rate, double mostMs) {
     Load load = new Load(rate, 1, Persistence.NONE);
-    Delay link = u -> 20e-3;
+    DelayDistribution link = u -> 20e-3;
 
     Outlook.Latency one = latency(Protocol.IN_SYNC_SET, 2, load, link, u -> 1, false);
     Outlook.Latency many = latency(Protocol.IN_SYNC_SET, 2, load, link, u -> 1, true);
@@ -94,7 +99,7 @@ final class OutlookTest {
 
   @Test
   void shouldAddHalfAnFsyncWhereOneIsAlwaysUnderWay() {
-    Delay fsync = u -> 1e-3;
+    DelayDistribution fsync = u -> 1e-3;
 
     Outlook.Latency idle =
         latency(Protocol.MAJORITY, 1, new Load(1, 1, Persistence.GROUP), u -> 1, fsync, true);

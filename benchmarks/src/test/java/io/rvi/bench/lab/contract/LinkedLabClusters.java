@@ -1,16 +1,18 @@
 package io.rvi.bench.lab.contract;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.host.Party;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.LabCluster;
+import io.rvi.bench.lab.LabClusters;
 import io.rvi.bench.lab.Links;
-import io.rvi.bench.lab.Party;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.Wiring;
-import io.rvi.bench.lab.link.CutStyle;
-import io.rvi.bench.lab.link.Delay;
-import io.rvi.bench.lab.link.Firewall;
-import io.rvi.bench.lab.link.LinkShape;
+import io.rvi.bench.link.CutStyle;
+import io.rvi.bench.link.Delay;
+import io.rvi.bench.link.Firewall;
+import io.rvi.bench.link.LinkShape;
 import io.rvi.contract.hooks.LinkedCluster;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.rvi.bench.internal.tools.compare.BundlePair;
-import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.FigureId;
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.compare.BundlePair;
+import io.rvi.bench.figure.FigureId;
 import io.rvi.bench.stats.Comparison;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.tools.export.OmbExport;
-import io.rvi.bench.load.internal.LoadInterval;
-import io.rvi.bench.result.Json;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.export.OmbExport;
+import io.rvi.bench.load.LoadInterval;
+import io.rvi.bench.plan.Workload.Layout;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

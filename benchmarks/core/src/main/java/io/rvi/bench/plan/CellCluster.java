@@ -1,0 +1,25 @@
+package io.rvi.bench.plan;
+
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.spi.CommonSettings;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The cluster that a cell runs on. */
+public final class CellCluster {
+  private CellCluster() {}
+
+  /**
+   * Returns the spec of the cluster to start for a cell. It uses the cell's settings, and the
+   * harness's defaults for everything else.
+   */
+  public static ClusterSpec spec(Cell cell) {
+    Map<String, String> settings = new TreeMap<>(cell.settings());
+    settings.put(
+        CommonSettings.FLUSH.key(),
+        CommonSettings.FLUSH.type().writer().apply(cell.flushInEffect()));
+    return ClusterSpec.of(cell.backend(), cell.replicas(), cell.topology())
+        .withSettings(settings)
+        .withServices(LabZooKeeper.services(cell.settings()));
+  }
+}

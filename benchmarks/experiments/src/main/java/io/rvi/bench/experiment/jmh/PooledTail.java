@@ -1,0 +1,133 @@
+package io.rvi.bench.experiment.jmh;
+
+import io.rvi.bench.analysis.LoadFigures;
+import io.rvi.bench.analysis.PooledPercentile;
+import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.Figure;
+import io.rvi.bench.finding.Findings;
+import io.rvi.bench.finding.LoadFinding;
+import io.rvi.bench.load.SlowestTimes;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.Plan;
+import io.rvi.bench.stats.SampleSize;
+import io.rvi.bench.verify.RawCheck;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A p99 computed from the appends of all forks of a paired benchmark (one that measures several
+ * cells in each fork). As in a run without JMH, it is reported when a single repetition has too few
+ * appends for a p99. JMH's results cannot contain it, because a fork does not see the other forks.
+ *
+ * @param operations the number of appends from which the p99 is computed
+ */
+record PooledTail(Score score, long operations) {
+  private static final double QUANTILE = 0.99;
+
+  private record Fork(Plan plan, Findings findings) {}
+
+  private record All(List<PooledTail> tails) {}
+
+  /** Returns the pooled p99 figures of a bundle's backends and baselines. */
+  static List<PooledTail> of(RunData run) {
+    // Get the entries first: calls to run.derived share one map, so they must not be nested.
+    List<JmhEntry> entries =
+        JmhPlan.of(run).poolsTails() ? JmhResults.of(run).entries() : List.of();
+    return run.derived(
+            All.class,
+            (plan, findings) -> new All(entries.stream().flatMap(entry -> of(run, entry)).toList()))
+        .tails();
+  }
+
+  private static Stream<PooledTail> of(RunData run, JmhEntry entry) {
+    List<Fork> forks = forks(run, entry);
+    LoadFigures rules = new LoadFigures(run.plan());
+    return forks.isEmpty()
+        ? Stream.empty()
+        : entry.combination().cells().stream()
+            .flatMap(
+                cell ->
+                    Stream.of(
+                        ofBackend(entry, cell, forks, rules),
+                        ofBaseline(entry, cell, forks, rules)))
+            .flatMap(Optional::stream);
+  }
+
+  /**
+   * Returns the plan and findings of each fork, provided that each fork stored exactly one trial.
+   * Otherwise returns an empty list, because the stored trials would include warm-ups or failures,
+   * or would not be independent.
+   */
+  private static List<Fork> forks(RunData run, JmhEntry entry) {
+    Combination combination = entry.combination();
+    String parent = "jmh/" + Combination.directory(combination.benchmark(), combination.params());
+    if (!combination.isPaired()
+        || entry.trials() != entry.forks()
+        || run.hasDirectory(RawCheck.directory(parent, entry.forks()))) {
+      return List.of();
+    }
+    List<Fork> forks = new ArrayList<>();
+    for (int i = 0; i < entry.forks(); i++) {
+      String directory = RawCheck.directory(parent, i);
+      Optional<Plan> plan =
+          run.read(directory + TrialScores.PLAN, JsonNode.class)
+              .map(json -> RunFiles.plan(json.toString()));
+      Optional<Findings> findings = run.read(directory + TrialScores.FINDINGS, Findings.class);
+      if (plan.isEmpty() || findings.isEmpty()) {
+        return List.of();
+      }
+      forks.add(new Fork(plan.get(), findings.get()));
+    }
+    return forks;
+  }
+
+  private static Optional<PooledTail> ofBackend(
+      JmhEntry entry, Cell cell, List<Fork> forks, LoadFigures rules) {
+    List<LoadFinding> loads =
+        forks.stream().flatMap(fork -> fork.findings.loads(cell.name()).stream()).toList();
+    return PooledPercentile.p99(loads, rules)
+        .map(p99 -> entry.rules().countsMarkedForks() ? withMarkedForks(p99, loads) : p99)
+        .flatMap(
+            p99 ->
+                of(entry, cell, MainFigure.P99, p99, PooledPercentile.operations(QUANTILE, loads)));
+  }
+
+  private static Figure withMarkedForks(Figure p99, List<LoadFinding> loads) {
+    String counts = new ForkMarks(PooledPercentile.marksOfEach(QUANTILE, loads)).remark();
+    return counts.isEmpty() ? p99 : p99.withRemark(p99.remark() + "; " + counts);
+  }
+
+  private static Optional<PooledTail> ofBaseline(
+      JmhEntry entry, Cell cell, List<Fork> forks, LoadFigures rules) {
+    List<SlowestTimes> times =
+        forks.stream()
+            .flatMap(fork -> fork.findings.baselinesOf(cell, fork.plan.loadSpec()).stream())
+            .flatMap(found -> Stream.ofNullable(found.slowest()))
+            .toList();
+    long operations = times.stream().mapToLong(SlowestTimes::operations).sum();
+    if (times.size() < forks.size() || !SampleSize.carries(QUANTILE, operations)) {
+      return Optional.empty();
+    }
+    // The deadline only stands in for the latency of failed appends, so pass zero. These times
+    // include none, because one failed append fails a baseline's whole repetition.
+    Figure p99 = PooledPercentile.ofTimes(QUANTILE, times, Duration.ZERO, rules);
+    return of(entry, cell, MainFigure.BASELINE_P99, p99, operations);
+  }
+
+  /**
+   * Wraps a pooled p99 as a score, or returns empty if the forks reported that figure themselves.
+   */
+  private static Optional<PooledTail> of(
+      JmhEntry entry, Cell cell, MainFigure main, Figure p99, long operations) {
+    return entry.reported(Labels.of(cell, entry.combination().cells(), main.name())).isEmpty()
+        ? Optional.of(
+            new PooledTail(
+                new Score(entry, cell, main, p99, List.of(), "all forks pooled"), operations))
+        : Optional.empty();
+  }
+}

@@ -1,9 +1,0 @@
-/**
- * Keeps secrets and the names of users and hosts out of what rvi writes. {@code Shareable} decides
- * what is stored, {@code PrivateText} removes the rest from errors and logs, and {@code Secrets}
- * guards the messages about invalid input, which has no type yet.
- */
-@NullMarked
-package io.rvi.bench.lab.internal.secret;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.rvi.bench.lab.link;
-
-/** A direction of a link, as seen by the dialer, which is the side that opens connections. */
-public enum Direction {
-  /** From the dialer to the target: requests. */
-  FORWARD,
-  /** From the target to the dialer: responses. */
-  BACKWARD
-}

@@ -1,0 +1,203 @@
+package io.rvi.bench.cli.jmh;
+
+import io.rvi.bench.analysis.Figures;
+import io.rvi.bench.experiment.jmh.Combination;
+import io.rvi.bench.figure.CitingRule;
+import io.rvi.bench.jmh.Failover;
+import io.rvi.bench.jmh.FailuresTolerated;
+import io.rvi.bench.jmh.InterleavedPlan;
+import io.rvi.bench.jmh.JmhWarmUp;
+import io.rvi.bench.jmh.LatencyByReplicas;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.plan.BackendSupport;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.stats.SampleSize;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+
+/** Describes a JMH command before it runs: its duration, what can be cited, and its forks. */
+final class JmhPreview {
+  private static final String SECONDS = "seconds";
+
+  /** Four seconds give each load eight turns, so that one disturbed turn moves no median. */
+  private static final int SECONDS_MIN = 4;
+
+  private final PlannedCommand planned;
+  private final JmhOptions options;
+  private final TypedCommand typed;
+  private final boolean writesBundle;
+  private final List<Combination> combinations;
+  private final List<String> obstacles = new ArrayList<>();
+  private final List<ArgumentEdit> remedies = new ArrayList<>();
+
+  JmhPreview(PlannedCommand planned, TypedCommand typed, boolean writesBundle) {
+    this.planned = planned;
+    this.options = planned.options();
+    this.typed = typed;
+    this.writesBundle = writesBundle;
+    this.combinations = planned.combinations();
+    checkForks();
+    checkTopology();
+    checkWarmUp();
+  }
+
+  /** Returns what {@code rvi plan} prints. */
+  List<String> lines(boolean hasParity) throws IOException {
+    List<String> lines = new ArrayList<>();
+    lines.add("This command takes " + planned.range().explained());
+    if (!hasParity) {
+      lines.add("It will end as DEGRADED, because the backends' settings differ.");
+    } else if (obstacles.isEmpty()) {
+      lines.add("Its results can be cited if it ends as VALID.");
+    }
+    lines.addAll(shorterLoads());
+    if (!obstacles.isEmpty()) {
+      if (planned.selection().entries().stream()
+          .anyMatch(entry -> Selection.is(entry, FailuresTolerated.class))) {
+        lines.add("Its counts of failures survived can be cited.");
+      }
+      lines.add("Its times cannot be cited, because " + String.join(" and ", obstacles) + ".");
+    }
+    if (!obstacles.isEmpty() && combinations.stream().noneMatch(JmhPreview::needsOneJvm)) {
+      TypedCommand citable = shortestLoads().map(typed::with).orElse(typed);
+      for (ArgumentEdit remedy : remedies) {
+        citable = citable.with(remedy);
+      }
+      lines.add(
+          citable
+              .range()
+              .map(time -> "Citable times take " + time.text() + ":")
+              .orElse("Citable times need this command:"));
+      lines.add(citable.text());
+    }
+    lines.add("");
+    planned.parts().forEach(part -> lines.add(describe(part)));
+    return lines;
+  }
+
+  /** Returns what a command prints before its first fork: its duration, and a quicker command. */
+  List<String> announcement() throws IOException {
+    List<String> lines = new ArrayList<>();
+    if (options.runsDefaultBenchmark()) {
+      lines.add(
+          "No benchmark is named, so LatencyByReplicas runs. To count the failures tolerated, use:");
+      lines.add("  " + typed.program() + " FailuresTolerated -p replicas=1,2,3,5 -f 1");
+    }
+    lines.add("Expected duration: " + planned.range().explained());
+    List<String> shorter = shorterLoads();
+    lines.addAll(shorter.isEmpty() ? firstLook() : shorter);
+    return lines;
+  }
+
+  private List<String> firstLook() throws IOException {
+    return QuickerCommand.than(typed, planned.range())
+        .map(
+            quicker ->
+                List.of(
+                    "For a first look in " + quicker.expected().text() + ", use:",
+                    quicker.command().text()))
+        .orElse(List.of());
+  }
+
+  /** Offers shorter loads if the command is citable and would stay so, and otherwise nothing. */
+  private List<String> shorterLoads() throws IOException {
+    Optional<TypedCommand> shorter = shortestLoads().map(typed::with);
+    if (!obstacles.isEmpty() || shorter.isEmpty()) {
+      return List.of();
+    }
+    return List.of(
+        shorter
+            .get()
+            .range()
+            .map(time -> "A citable median, p99 and ratio take only " + time.text() + ":")
+            .orElse("A citable median, p99 and ratio take less time with:"),
+        shorter.get().text());
+  }
+
+  /**
+   * Shortens the default loads of {@link LatencyByReplicas} until all forks together have just
+   * enough appends for a p99. A length that the user has chosen stays. Only a bundle pools the
+   * forks' appends, and only if each fork ran one trial.
+   */
+  private Optional<ArgumentEdit> shortestLoads() {
+    boolean isPooled =
+        writesBundle
+            && options.getMeasurementIterations().orElse(1) == 1
+            && options.getMeasurementBatchSize().orElse(1) == 1
+            && options.getWarmupIterations().orElse(0) == 0
+            && options.getWarmupForkCount().orElse(0) == 0;
+    if (!isPooled
+        || options.getParameter(SECONDS).hasValue()
+        || !combinations.stream().allMatch(Combination::isPaired)) {
+      return Optional.empty();
+    }
+    return IntStream.range(SECONDS_MIN, combinations.get(0).number(SECONDS))
+        .filter(seconds -> combinations.stream().allMatch(one -> carriesP99(one, seconds)))
+        .mapToObj(seconds -> ArgumentEdit.ofParameter(SECONDS, Integer.toString(seconds)))
+        .findFirst();
+  }
+
+  private static boolean carriesP99(Combination one, int seconds) {
+    int rate = one.number("ratePerSecond");
+    int rounds = InterleavedPlan.rounds(rate, seconds);
+    // A slice holds a whole number of appends.
+    long perFork = (long) rate * seconds / rounds * rounds;
+    return SampleSize.carries(0.99, perFork * Math.max(one.forks(), CitingRule.MEASUREMENTS_MIN));
+  }
+
+  private static String describe(PlannedCombination part) {
+    return Figures.count(part.forks(), "fork", "forks")
+        + (" of " + part.combination().name() + ": ")
+        + part.cells().stream().map(Cell::name).collect(Collectors.joining(", "));
+  }
+
+  private void checkForks() {
+    int needed =
+        planned.selection().entries().stream().mapToInt(this::forksNeeded).max().orElseThrow();
+    if (planned.parts().stream()
+        .anyMatch(part -> part.combination().forks() < forksNeeded(part.entry()))) {
+      obstacles.add("it has fewer than " + needed + " forks");
+      remedies.add(ArgumentEdit.ofOptions("f", "-f", Integer.toString(needed)));
+    }
+  }
+
+  /** Each iteration of {@link Failover} is a measurement. Elsewhere, only a fork is. */
+  private int forksNeeded(BenchmarkListEntry entry) {
+    long perFork = Selection.is(entry, Failover.class) ? options.measuredIterations(entry) : 1;
+    return IntStream.rangeClosed(1, CitingRule.MEASUREMENTS_MIN)
+        .filter(forks -> CitingRule.isEnough(forks * perFork, forks))
+        .findFirst()
+        .orElse(CitingRule.MEASUREMENTS_MIN);
+  }
+
+  private void checkTopology() {
+    if (combinations.stream().anyMatch(one -> one.cells().get(0).topology() == Topology.EMBEDDED)) {
+      obstacles.add("its nodes share one JVM");
+      remedies.add(ArgumentEdit.ofParameter("topology", "processes"));
+    }
+  }
+
+  private static boolean needsOneJvm(Combination one) {
+    return one.cells().stream()
+        .anyMatch(cell -> BackendSupport.of(cell.backend()).lacks(Topology.PROCESSES).isPresent());
+  }
+
+  private void checkWarmUp() {
+    if (!planned.measuresColdJvms()) {
+      return;
+    }
+    obstacles.add("its JVMs are cold");
+    remedies.add(ArgumentEdit.ofOptions("wi|w"));
+    if (planned.selection().defaults().containsKey("warmUpSeconds")) {
+      remedies.add(ArgumentEdit.ofParameter("warmUpSeconds", "" + JmhWarmUp.AUTOMATIC));
+    }
+    if (planned.selection().defaults().containsKey("warmUpMaxSeconds")) {
+      remedies.add(ArgumentEdit.ofParameter("warmUpMaxSeconds", "" + JmhWarmUp.MAX_SECONDS));
+    }
+  }
+}

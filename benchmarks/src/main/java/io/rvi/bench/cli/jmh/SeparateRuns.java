@@ -1,0 +1,50 @@
+package io.rvi.bench.cli.jmh;
+
+import io.rvi.bench.experiment.jmh.Combination;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
+
+/**
+ * Measures only some combinations of a command's parameters. JMH always crosses all values, so each
+ * combination gets a run of its own.
+ */
+final class SeparateRuns {
+  private SeparateRuns() {}
+
+  static Collection<RunResult> run(
+      JmhOptions options, List<Combination> combinations, FinishedForks forks)
+      throws RunnerException {
+    List<RunResult> results = new ArrayList<>();
+    forks.joinRuns(true);
+    try {
+      for (Combination one : combinations) {
+        results.addAll(
+            new Runner(new RunnerOptions(narrowed(options, one), SharedResults.of(options)), forks)
+                .run());
+      }
+    } finally {
+      forks.joinRuns(false);
+    }
+    forks.endRun(results);
+    forks.close();
+    return results;
+  }
+
+  static Options narrowed(JmhOptions options, Combination one) {
+    // A builder can only add to its parent's patterns, so exclude every other benchmark.
+    ChainedOptionsBuilder only =
+        new OptionsBuilder()
+            .parent(options)
+            .exclude("^(?!" + Pattern.quote(one.benchmark()) + "$)");
+    one.params().forEach(only::param);
+    return only.build();
+  }
+}

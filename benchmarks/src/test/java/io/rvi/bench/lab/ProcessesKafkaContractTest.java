@@ -1,0 +1,19 @@
+package io.rvi.bench.lab;
+
+import io.rvi.contract.ContractClusters;
+import io.rvi.contract.LogContract;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the log contract tests against backend {@code kafka}. */
+@Tag("clusters")
+@Tag("reference")
+final class ProcessesKafkaContractTest extends LogContract {
+  @TempDir static Path base;
+
+  @Override
+  protected ContractClusters clusters() {
+    return new LabClusters("kafka", Topology.PROCESSES, base);
+  }
+}

@@ -1,8 +1,0 @@
-package io.rvi.bench.lab.fault;
-
-/** Runs the fault injection tests against backend {@code isr}. */
-final class IsrFaultsTest extends BackendFaults {
-  IsrFaultsTest() {
-    super("isr");
-  }
-}

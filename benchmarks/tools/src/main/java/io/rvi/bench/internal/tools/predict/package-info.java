@@ -1,8 +1,0 @@
-/**
- * Fits the latency model of {@code rvi predict} to a bundle, so that its measurements can be
- * applied to other hardware. Start with {@code LatencyModel}.
- */
-@NullMarked
-package io.rvi.bench.internal.tools.predict;
-
-import org.jspecify.annotations.NullMarked;

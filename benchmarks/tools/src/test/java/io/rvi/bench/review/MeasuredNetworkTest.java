@@ -1,0 +1,29 @@
+package io.rvi.bench.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the round trip that a review attributes to a run. */
+final class MeasuredNetworkTest {
+  @ParameterizedTest
+  @CsvSource({"500us, 1500us, 2.5, 3.5", "0ms, 1500us, 0.25, 3.5", "500us, '', 1.25, 2.25"})
+  void shouldAddTheMeasuredOverheadToDelayedLinks(
+      String delay, String overhead, double latencyMs, double distanceMs) {
+    MadeUpRun run =
+        new MadeUpRun('a')
+            .roundTrip("250us")
+            .setting("linkDelay", delay)
+            .setting("roundTrips", "2ms")
+            .latency(MadeUpRun.RAFT, 9)
+            .time(MadeUpRun.RAFT, "distance", "2ms.p50", 9);
+    if (!overhead.isEmpty()) {
+      run.linkOverhead(overhead);
+    }
+
+    assertThat(MeasuredNetwork.of(run.own()))
+        .extracting(MeasuredNetwork::roundTripMs)
+        .containsExactly(latencyMs, distanceMs);
+  }
+}

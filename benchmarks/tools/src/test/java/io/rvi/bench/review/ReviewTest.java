@@ -1,0 +1,667 @@
+package io.rvi.bench.review;
+
+import static io.rvi.bench.review.MadeUpRun.ISR;
+import static io.rvi.bench.review.MadeUpRun.RAFT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.figure.Severity;
+import io.rvi.bench.model.Sizing;
+import io.rvi.bench.model.Survival;
+import io.rvi.bench.model.Survival.PowerLoss;
+import io.rvi.bench.model.Survival.ZoneLoss;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.render.Sentence;
+import io.rvi.bench.render.TextRenderer;
+import io.rvi.bench.report.Subject;
+import io.rvi.bench.review.Limit.Status;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.CommonSettings;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests how measurements confirm or veto a sizing and decide its time limits. All measurements are
+ * made up.
+ */
+@Tag("slow")
+final class ReviewTest {
+  private static final Cell KAFKA = MadeUpRun.cell("kafka", 3, 2, Flush.NONE);
+  private static final Survival ZONE = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);
+
+  private final MadeUpRun run = new MadeUpRun('a');
+
+  @ParameterizedTest
+  @CsvSource({"tolerance, writes-resume.measured", "jmh, FailuresTolerated.writesResumeAfter"})
+  void shouldConfirmASizeWithTheUsersRun(String experiment, String metric) {
+    run.total(MadeUpRun.cell("isr", 4, 2, Flush.NONE), experiment, metric, 2, "crashes");
+
+    assertThat(text(surviving(new Survival(2, 1, 1, ZoneLoss.NONE, PowerLoss.NONE)), run.own()))
+        .contains(
+            "measured on rvi's ISR: 2 crashes (controllers stayed up); by theory: disk losses",
+            "(rvi:aaaaaaaaaaaa), used for failures");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "tolerance, writes-resume.measured, 0",
+    "tolerance, permanent-loss.measured, 0",
+    "tolerance, acked.lost, 7",
+    "tolerance, permanent-loss.lost, 7",
+    "jmh, FailuresTolerated.lost, 0.5",
+    "deployment, records.lost, 7",
+    "durability, all.lost, 7"
+  })
+  void shouldLetAnyRunVetoWhatAnotherConfirms(String experiment, String metric, double value) {
+    Source good = new MadeUpRun('b').total(RAFT, experiment, metric, value == 0 ? 1 : 0, "").own();
+    Source bad = run.total(RAFT, experiment, metric, value, "").published();
+
+    assertThat(recommended(Requirements.USUAL, good)).containsExactly("raft", "isr");
+    assertThat(recommended(Requirements.USUAL, good, bad)).containsExactly("isr");
+    assertThat(text(Requirements.USUAL, good, bad))
+        .contains("Ruled out: Raft with fsync", "Choose ISR, because");
+  }
+
+  @Test
+  void shouldVetoAViolationButNotADoubtfulCount() {
+    run.marked(RAFT, "tolerance", "writes-resume.measured", 0, Mark.FAILED)
+        .atLeast(ISR, "tolerance", "writes-resume.measured", 0, "crashes");
+    assertThat(recommended(Requirements.USUAL, run.own())).containsExactly("raft", "isr");
+
+    assertThat(recommended(Requirements.USUAL, run.problem(Severity.UNSAFE, ISR).own()))
+        .containsExactly("raft");
+  }
+
+  @Test
+  void shouldShowALossThatWasNotAskedAbout() {
+    Source source = run.total(KAFKA, "durability", "all.lost", 12, "records").own();
+    String loss = " lost 12 records when all replicas lost power.";
+
+    assertThat(text(Requirements.USUAL, source)).contains(loss);
+    assertThat(files(source).get(Review.MARKDOWN)).contains(loss);
+    assertThat(files(run.published()).get(Review.MARKDOWN)).doesNotContain(loss);
+    assertThat(files(run.published()).get(Review.APPENDIX)).contains("Kafka without fsync" + loss);
+    assertThat(recommended(Requirements.USUAL, source)).contains("isr");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 5, true", "3, 5, false", "0, 4, false"})
+  void shouldConfirmAPowerLossOnlyIfTheLogWasReadBack(
+      int unavailable, int served, boolean isConfirmed) {
+    Map.of("lost", 0, "trials", 5, "unavailable", unavailable, "served", served)
+        .forEach((metric, count) -> run.total(RAFT, "durability", "all." + metric, count, ""));
+
+    String text = text(surviving(new Survival(1, 1, 1, ZoneLoss.NONE, PowerLoss.ALL)), run.own());
+
+    assertThat(text.contains("measured: power loss")).isEqualTo(isConfirmed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 11, true", "5, 11, false", "5, 12, true"})
+  void shouldNotTakeTheLossOfOneNodeForThatOfAZone(int replicas, int rules, boolean counts) {
+    Cell cell = MadeUpRun.cell("raft", replicas, 0, Flush.GROUP);
+    Source source =
+        run.rules(rules)
+            .total(cell, "deployment", "zone-loss.worst", 900, "ms")
+            .total(cell, "deployment", "records.lost", 0, "records")
+            .own();
+
+    String text =
+        text(surviving(new Survival(replicas / 2, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE)), source);
+
+    assertThat(text.contains("measured: a zone")).isEqualTo(counts);
+  }
+
+  @Test
+  void shouldVetoADesignThatAZoneLossStopped() {
+    run.atLeast(RAFT, "deployment", "zone-loss.worst", 10_000, "ms");
+
+    assertThat(recommended(surviving(ZONE), run.own())).containsExactly("isr");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8.9, MISSED", "9.1, OPEN", "10.9, OPEN", "11.1, MET"})
+  void shouldDecideAP99OnlyOnOwnRunsAndOutsideTheInterval(double limit, Status status) {
+    run.latency(RAFT, 10);
+
+    assertThat(status(Family.RAFT, p99(limit), run.own())).isEqualTo(status);
+    assertThat(status(Family.RAFT, p99(limit), run.published())).isEqualTo(Status.OPEN);
+    assertThat(status(Family.RAFT, p99(limit).with(ZONE), run.own())).isEqualTo(Status.OPEN);
+    assertThat(
+            status(
+                Family.RAFT,
+                p99(limit),
+                new MadeUpRun('b').latency(RAFT, 10, Mark.CPU_STARVED).own()))
+        .isEqualTo(Status.OPEN);
+    assertThat(status(Family.RAFT, p99(limit), run.pooled().own()))
+        .isEqualTo(status == Status.MISSED ? Status.OPEN : status);
+  }
+
+  @Test
+  void shouldSayWhyARunWasNotUsed() {
+    Source degraded = run.latency(RAFT, 10).problem(Severity.DEGRADED, ISR).own();
+
+    assertThat(status(Family.RAFT, p99(50), degraded)).isEqualTo(Status.OPEN);
+    assertThat(text(p99(50), degraded)).contains("not used", "DEGRADED times decide nothing");
+  }
+
+  @Test
+  void shouldJudgeIsrByKafkaWhereTheyDiffer() {
+    assertThat(text(p99(5), run.latency(ISR, 2).own())).contains("Kafka may differ");
+    assertThat(recommended(p99(5), run.latency(KAFKA, 9).own())).containsExactly("raft");
+  }
+
+  @Test
+  void shouldShowBothOfTwoRunsThatDisagree() {
+    assertThat(text(p99(5), run.latency(RAFT, 2).own(), new MadeUpRun('b').latency(RAFT, 9).own()))
+        .containsPattern("It depends on the conditions: .*rvi:a+, but .*rvi:b+");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"700, MISSED, MISSED", "900, MET, OPEN"})
+  void shouldJudgeTheLongestStallAndLetNoCrashAnswerForAZone(
+      double limit, Status crash, Status zone) {
+    Source source = run.roundTrip("1ms").stalls(RAFT, 20, 600).own();
+    Requirements wanted = new Requirements(Survival.USUAL, 1, 0, 0, limit);
+
+    assertThat(status(Family.RAFT, wanted, source)).isEqualTo(crash);
+    assertThat(status(Family.RAFT, wanted.with(ZONE), source)).isEqualTo(zone);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"600ms, OPEN", "150ms, OPEN", "100ms, MISSED"})
+  void shouldNotRuleOutAStallThatAShorterTimerCouldCure(String timer, Status status) {
+    Source source = run.setting("failureDetection", timer).stalls(RAFT, 20, 600).own();
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 0, 700);
+
+    assertThat(status(Family.RAFT, wanted, source)).isEqualTo(status);
+    assertThat(text(wanted, source)).contains("900 ms", "failure detection " + timer);
+  }
+
+  @Test
+  void shouldRuleOutAStallAtTheShortestTimerThatTheNetworkAllows() {
+    Source source = run.setting("failureDetection", "210ms").stalls(RAFT, 20, 1_000).own();
+
+    assertThat(status(Family.RAFT, new Requirements(Survival.USUAL, 70, 0, 0, 1_000), source))
+        .isEqualTo(Status.MISSED);
+  }
+
+  @Test
+  void shouldMeetNoLimitAfterAStallThatDidNotEnd() {
+    run.setting("failureDetection", "3s")
+        .time(RAFT, "deployment", "append.p50", 2)
+        .atLeast(RAFT, "deployment", "node-kill.worst", 30_000, "ms");
+    Survival spread = new Survival(1, 1, 3, ZoneLoss.NONE, PowerLoss.NONE);
+
+    assertThat(status(Family.RAFT, new Requirements(spread, 0, 0, 0, 60_000), run.own()))
+        .isEqualTo(Status.OPEN);
+  }
+
+  @Test
+  void shouldJudgeAnExistingClusterAsItIsDeployed() {
+    run.total(KAFKA, "attach", "records.lost", 0, "records")
+        .total(KAFKA, "attach", "fault.stall.max", 900, "ms")
+        .time(KAFKA, "attach", "append.p99", 4);
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 10, 500);
+
+    assertThat(text(wanted, run.own()))
+        .contains("Within the limit: a p99 of 4 ms", "Ruled out: a stall of 900 ms");
+    assertThat(text(wanted, run.problem(Severity.DEGRADED, ISR).own()))
+        .contains("This run does not decide the p99 limit.", "Ruled out: a stall of 900 ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1000, 1024, MET, MISSED",
+    "40000, 1024, OPEN, MISSED",
+    "1000, 65536, OPEN, MISSED",
+    "10, 1024, MET, OPEN",
+    "1000, 100, MET, OPEN"
+  })
+  void shouldDecideTheP99OfAnExistingClusterOnlyForALoadThatTheRunCovers(
+      double rate, int bytes, Status loose, Status tight) {
+    Source source =
+        attached('a')
+            .setting("ratePerSecond", "1000")
+            .setting("recordBytes", "1KiB")
+            .time(KAFKA, "attach", "append.p99", 10)
+            .own();
+
+    Limit p99 = ExistingCluster.of(List.of(source)).get(0).times(new Load(rate, bytes)).p99();
+
+    assertThat(p99.at(50).orElseThrow().status()).isEqualTo(loose);
+    assertThat(p99.at(5).orElseThrow().status()).isEqualTo(tight);
+    assertThat(
+            text(new Requirements(Survival.USUAL, 0, 0, 50, 0, new Load(rate, bytes)), source)
+                .contains("Within the limit: a p99"))
+        .isEqualTo(loose == Status.MET);
+  }
+
+  private static MadeUpRun attached(char digit) {
+    return new MadeUpRun(digit).total(KAFKA, "attach", "records.lost", 0, "records");
+  }
+
+  @Test
+  void shouldNotForgetAnOutageOfAnExistingCluster() {
+    Source good = attached('a').total(KAFKA, "attach", "fault.stall.max", 9_000, "ms").own();
+    Source open = attached('b').atLeast(KAFKA, "attach", "watch.stall.max", 5_000, "ms").own();
+    Source marked =
+        attached('c').time(KAFKA, "attach", "watch.stall.max", 60_000, Mark.QUOTA).own();
+    Source down = attached('d').total(KAFKA, "attach", "watch.unrecovered", 1, "trials").own();
+    Requirements loose = new Requirements(Survival.USUAL, 0, 0, 0, 10_000);
+    Requirements tight = new Requirements(Survival.USUAL, 0, 0, 0, 8_000);
+
+    assertThat(text(loose, good)).contains("Within the limit: a stall");
+    for (Source bad : List.of(open, marked, down)) {
+      assertThat(text(loose, good, bad)).doesNotContain("Within the limit: a stall");
+      assertThat(text(tight, good, bad)).contains("Ruled out: a stall");
+    }
+    assertThat(text(loose, good, down)).contains("not seen to recover in run " + down.key());
+  }
+
+  @Test
+  void shouldAdviseATimerThatCanReachTheLimit() {
+    Source source = run.planning(RAFT).published();
+
+    assertThat(text(new Requirements(Survival.USUAL, 0, 0, 0, 500), source))
+        .contains("failureDetection=100ms", "(a while)");
+    assertThat(text(new Requirements(Survival.USUAL, 0, 0, 0, 100), source))
+        .contains("Neither protocol")
+        .doesNotContain("./rvi run");
+  }
+
+  @Test
+  void shouldNeverGiveBetterHardwareAWorseVerdict() {
+    Random random = new Random(1);
+    Set<Status> seen = EnumSet.noneOf(Status.class);
+    for (int i = 0; i < 500; i++) {
+      Source[] sources = {randomRun('a', random), randomRun('b', random)};
+      boolean isP99 = random.nextBoolean();
+      Requirements slow =
+          new Requirements(
+              Survival.USUAL,
+              random.nextDouble(0.1, 12),
+              random.nextDouble(0.1, 12),
+              isP99 ? random.nextDouble(1, 40) : 0,
+              isP99 ? 0 : random.nextDouble(100, 3_000));
+      Requirements fast =
+          new Requirements(
+              Survival.USUAL,
+              slow.roundTripMs() * random.nextDouble(0.1, 1),
+              slow.fsyncMs() * random.nextDouble(0.1, 1),
+              slow.p99Ms(),
+              slow.stallMs());
+
+      for (Family family : Family.values()) {
+        Status before = status(family, slow, sources);
+        assertThat(status(family, fast, sources))
+            .as("%s against %s", fast, slow)
+            .isLessThanOrEqualTo(before);
+        seen.add(before);
+      }
+    }
+    assertThat(seen).containsExactly(Status.values());
+  }
+
+  @Test
+  void shouldNeverGiveALooserStallLimitAWorseVerdict() {
+    Random random = new Random(2);
+    for (int i = 0; i < 50; i++) {
+      Source[] sources = {randomRun('a', random), randomRun('b', random)};
+      for (Family family : Family.values()) {
+        assertThat(
+                Stream.iterate(100_000.0, ms -> ms > 100, ms -> ms * 0.8)
+                    .map(
+                        ms ->
+                            status(family, new Requirements(Survival.USUAL, 4, 4, 0, ms), sources)))
+            .isSorted();
+      }
+    }
+  }
+
+  @Test
+  void shouldAdviseAShorterTimerThanOneThatMissedTheLimit() {
+    Source missed = run.setting("failureDetection", "500ms").stalls(RAFT, 20, 1_500).own();
+    Source met =
+        new MadeUpRun('b').setting("failureDetection", "250ms").stalls(RAFT, 20, 700).own();
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 0, 2_000);
+
+    assertThat(text(wanted, missed))
+        .contains("election timeout of 250 ms", "failureDetection=250ms");
+    assertThat(status(Family.RAFT, wanted, missed, met)).isEqualTo(Status.MET);
+  }
+
+  @Test
+  void shouldCountTheStallOfAZoneLossOnlyIfItIsRequired() {
+    run.time(RAFT, "deployment", "append.p50", 2)
+        .total(RAFT, "deployment", "node-kill.worst", 500, "ms")
+        .total(RAFT, "deployment", "zone-loss.worst", 2_000, "ms");
+    Requirements wanted =
+        new Requirements(new Survival(1, 1, 3, ZoneLoss.NONE, PowerLoss.NONE), 0, 0, 0, 1_000);
+
+    assertThat(status(Family.RAFT, wanted, run.own())).isEqualTo(Status.MET);
+    assertThat(status(Family.RAFT, wanted.with(ZONE), run.own())).isEqualTo(Status.MISSED);
+  }
+
+  @Test
+  void shouldSayIfRecordsSurviveADiskLossButAreNotServed() {
+    run.total(KAFKA, "tolerance", "permanent-loss.measured", 1, "")
+        .total(KAFKA, "tolerance", "permanent-loss.served", 0, "");
+
+    assertThat(text(Requirements.USUAL, run.own()))
+        .contains(
+            "on Kafka: 1 disk loss (records kept, but offline when all nodes crashed and 1 never returned)");
+  }
+
+  private static Source randomRun(char digit, Random random) {
+    MadeUpRun made =
+        new MadeUpRun(digit)
+            .setting("failureDetection", 100 * random.nextInt(1, 4) + "ms")
+            .roundTrip(random.nextInt(1, 9) + "ms")
+            .fsync(random.nextInt(1, 9) + "ms");
+    for (Cell cell : List.of(RAFT, random.nextBoolean() ? ISR : KAFKA)) {
+      made.latency(cell, random.nextDouble(2, 40)).stalls(cell, 20, random.nextDouble(300, 2_000));
+    }
+    return random.nextInt(4) == 0 ? made.published() : made.own();
+  }
+
+  @Test
+  void shouldTakeARowAndAChartOfTimesFromOneRun() {
+    Map<String, String> files =
+        files(run.latency(RAFT, 4).own(), new MadeUpRun('b').latency(ISR, 2).published());
+
+    assertThat(files.get("figures/append-latency.svg"))
+        .contains("Raft with fsync")
+        .doesNotContain("ISR without");
+    assertThat(files.get(Review.APPENDIX)).containsPattern("p99 latency.* 4 ms \\| not measured");
+  }
+
+  @Test
+  void shouldGiveKafkaAloneItsOwnRowAndKeepItOutOfTheReadersOwnTimes() {
+    run.time(RAFT, "distance", "follower-40ms.p50", 900)
+        .time(ISR, "distance", "follower-40ms.p50", 800);
+    Source kafka =
+        new MadeUpRun('b')
+            .setting("preset", "alone")
+            .time(KAFKA, "distance", "follower-40ms.p50", 700)
+            .published();
+
+    assertThat(files(run.published(), kafka).get(Review.APPENDIX))
+        .contains("| 800 ms | not measured |")
+        .containsPattern("run alone.*\\| not measured \\| not measured \\| 700 ms \\|");
+    assertThat(files(run.own(), kafka).get(Review.APPENDIX)).doesNotContain("700 ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "seed, 2, true",
+    "median fsync, 900us, true",
+    "linkDelay, 0.0ms, true",
+    "fsyncDelay, 0us, true",
+    "linkDelay, 5ms, false",
+    "fsyncDelay, 500us, false",
+    "median fsync, 4ms, false",
+    "ratePerSecond, 2000, false",
+    "partitions, 12, false"
+  })
+  void shouldSetKafkaAloneOnlyBesideARunWithItsLinksDiskAndLoad(
+      String key, String value, boolean counts) {
+    Source both = run.time(RAFT, "distance", "follower-40ms.p50", 900).published();
+    MadeUpRun other = new MadeUpRun('b');
+    Source kafka =
+        (key.equals("median fsync") ? other.fsync(value) : other.setting(key, value))
+            .time(KAFKA, "distance", "follower-40ms.p50", 700)
+            .published();
+
+    assertThat(kafkaBeside(both, kafka).isPresent()).isEqualTo(counts);
+  }
+
+  private static Optional<MeasuredFigure> kafkaBeside(Source run, Source kafka) {
+    return new Library(List.of(run, kafka))
+        .ofKafkaAlone(run.read(Subject.ROUND_TRIPS, "follower-40ms.p50").get(0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1000, 1024, MET, MISSED",
+    "40000, 1024, OPEN, MISSED",
+    "1000, 65536, OPEN, MISSED",
+    "10, 1024, MET, OPEN"
+  })
+  void shouldDecideAP99OnlyForALoadThatTheRunCovers(
+      double rate, int bytes, Status loose, Status tight) {
+    Source source = run.setting("ratePerSecond", "1000").latency(RAFT, 10).own();
+    Load load = new Load(rate, bytes);
+
+    assertThat(status(Family.RAFT, new Requirements(Survival.USUAL, 0, 0, 50, 0, load), source))
+        .isEqualTo(loose);
+    assertThat(status(Family.RAFT, new Requirements(Survival.USUAL, 0, 0, 5, 0, load), source))
+        .isEqualTo(tight);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, MET", "2000, MISSED"})
+  void shouldUseTheSecondRateOfARunOnlyForALoadThatNeedsIt(double rate, Status status) {
+    run.setting("ratePerSecond", "100")
+        .setting("highRatePerSecond", "2000")
+        .latency(RAFT, 10)
+        .time(RAFT, "latency", "high-rate.append.response.p99", 40)
+        .under("2000 appends/s");
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 20, 0, new Load(rate, 1_024));
+
+    assertThat(status(Family.RAFT, wanted, run.own())).isEqualTo(status);
+    assertThat(text(wanted, run.published()).contains("at 2000 appends/s")).isEqualTo(rate > 100);
+  }
+
+  @Test
+  void shouldQuoteOneRunForBothDesignsOrSayThatTheTimesCannotBeCompared() {
+    Source raft = run.latency(RAFT, 4).own();
+    Source kafka = new MadeUpRun('b').latency(KAFKA, 3).own();
+    Source both = new MadeUpRun('c').latency(RAFT, 7).latency(KAFKA, 8).own();
+
+    assertThat(text(Requirements.USUAL, raft, kafka)).contains("4 ms", "3 ms", "not comparable");
+    assertThat(text(Requirements.USUAL, raft, kafka, both))
+        .contains("was 7 ms", "was 8 ms (3 replicas, same run)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12000, 0, MISSED", "12000, 1, OPEN", "100, 0, OPEN", "0, 0, OPEN"})
+  void shouldDecideByASweepOnlyAtTheReadersRateIfEveryClusterKeptUp(
+      double rate, int missed, Status status) {
+    run.setting("rates", "12000")
+        .setting("rateTime", "30s")
+        .time(RAFT, "rate", "12000.p99", 100)
+        .total(RAFT, "rate", "12000.missed", missed, "trials");
+    Load load = rate == 0 ? Load.NONE : new Load(rate, 1_024);
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 20, 0, load);
+
+    assertThat(status(Family.RAFT, wanted, run.own())).isEqualTo(status);
+    assertThat(text(wanted, run.own()).contains("could not keep up")).isEqualTo(missed > 0);
+  }
+
+  @Test
+  void shouldSayIfAMissedRateHadOneRequestInFlight() {
+    Cell narrow =
+        new Cell(
+            RAFT.backend(),
+            RAFT.replicas(),
+            RAFT.flush(),
+            RAFT.recordBytes(),
+            RAFT.topology(),
+            Map.of(CommonSettings.IN_FLIGHT.key(), "1"),
+            false,
+            RAFT.declaration());
+    run.setting("rates", "12000")
+        .setting("rateTime", "30s")
+        .total(narrow, "rate", "12000.missed", 1, "trials");
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 20, 0, new Load(12_000, 1_024));
+
+    assertThat(text(wanted, run.own())).containsPattern("could not keep up.*one request in flight");
+  }
+
+  @Test
+  void shouldQuoteASweepInMemoryOnlyIfItIsTheReadersAndSayWhereTheDataWas() {
+    run.setting("rates", "12000").setting("rateTime", "30s").time(KAFKA, "rate", "12000.p99", 77);
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 20, 0, new Load(12_000, 1_024));
+    assertThat(text(wanted, run.published())).contains("77 ms").doesNotContain("in memory");
+
+    run.withDataInMemory();
+
+    assertThat(text(wanted, run.published())).doesNotContain("77 ms");
+    assertThat(text(wanted, run.own())).contains("77 ms", "data in memory");
+  }
+
+  @Test
+  void shouldNotRuleOutAMajorityInOneZoneByTheRoundTrip() {
+    Source source = run.roundTrip("50ms").latency(RAFT, 120).own();
+    Requirements two =
+        new Requirements(new Survival(1, 1, 2, ZoneLoss.NONE, PowerLoss.NONE), 50, 0, 10, 0);
+    Requirements three = two.with(new Survival(1, 1, 3, ZoneLoss.NONE, PowerLoss.NONE));
+
+    assertThat(recommended(two, source)).containsExactly("raft");
+    assertThat(recommended(three, source)).isEmpty();
+  }
+
+  @Test
+  void shouldNotAdmitALimitWithAP99BelowTheLeastTimeOfAWrite() {
+    Source source = run.roundTrip("20ms").latency(RAFT, 22).own();
+
+    assertThat(text(new Requirements(Survival.USUAL, 24, 0, 30, 0), source))
+        .contains("A write takes at least 24 ms.")
+        .doesNotContain("22 ms", "Within the limit");
+  }
+
+  @Test
+  void shouldNotCallATimerCautiousThatARunShowsToMissTheLimit() {
+    Source source = run.setting("failureDetection", "250ms").stalls(RAFT, 20, 2_000).published();
+
+    assertThat(text(new Requirements(Survival.USUAL, 0, 0, 0, 2_000), source))
+        .contains(
+            "may be too long even with an election timeout of 500 ms",
+            "250ms missed the stall limit");
+  }
+
+  @Test
+  void shouldNotCallATimerCautiousIfAnyOwnRunMissedTheLimit() {
+    Source met = run.setting("failureDetection", "600ms").stalls(RAFT, 20, 600).own();
+    Source missed =
+        new MadeUpRun('b').setting("failureDetection", "600ms").stalls(RAFT, 20, 1_500).own();
+    Sizing raft = Sizing.smallest(Family.RAFT.protocol, Survival.USUAL).orElseThrow();
+    TimerAdvice timers =
+        new Timing(new Library(List.of(met, missed)), raft, Requirements.USUAL).timers();
+
+    Limit theory = Limit.of(timers.verdicts(raft, false), List.of());
+
+    assertThat(theory.at(2_249).orElseThrow().reason().text()).contains("which no run confirms");
+    assertThat(theory.at(2_250).orElseThrow().reason().text())
+        .startsWith("The stall limit calls for");
+  }
+
+  @Test
+  void shouldWarnOfShortTimersOnEveryPage() {
+    Source source = run.planning(RAFT).published();
+
+    assertThat(files(source).get(Review.HTML)).contains(Caveat.SHORT_TIMERS);
+    assertThat(new Review(List.of(source)).index()).contains(Caveat.SHORT_TIMERS);
+    assertThat(files(source).get(Review.MARKDOWN)).doesNotContain(Caveat.SHORT_TIMERS);
+  }
+
+  @Test
+  void shouldGiveTheTimerInTheTitleOfTheStallsAndSayIfControllersWereSpared() {
+    String chart = "figures/recommended.svg";
+    run.setting("failureDetection", "600ms").stalls(RAFT, 20, 600);
+    assertThat(words(files(run.published()).get(chart))).doesNotContain("controllers stayed up");
+
+    assertThat(words(files(run.stalls(KAFKA, 600, 700).published()).get(chart)))
+        .contains("Median write stall with failure detection 600ms", "controllers stayed up");
+  }
+
+  /**
+   * Returns the text of a chart as one line, so that assertions do not depend on where the chart
+   * wraps it.
+   */
+  private static String words(@Nullable String svg) {
+    return String.join(" ", Jsoup.parse(Objects.requireNonNull(svg)).select("text").eachText());
+  }
+
+  @Test
+  void shouldNotAttributeTheLossOfARaceToOneOrder() {
+    String lost = "acker-with-laggards.lost";
+    run.rules(13).total(KAFKA, "durability", lost, 12, "records");
+    Source ordered = new MadeUpRun('b').total(KAFKA, "durability", lost, 0, "records").published();
+
+    assertThat(files(run.own(), ordered).get(Review.APPENDIX))
+        .containsPattern("one lost power \\S+ \\| lost 12 records")
+        .containsPattern("before the leader crashed \\S+ \\| lost nothing");
+    assertThat(files(run.published(), ordered).get(Review.APPENDIX)).doesNotContain("| lost 12");
+  }
+
+  @Test
+  void shouldKeepUserTextAsText() {
+    String text = "</script><!--\"><img src=x><b>bold";
+    run.setting("preset", text).setting("failureDetection", text).sharingAKernel(text);
+
+    Map<String, String> files = files(run.latency(RAFT, 4).stalls(RAFT, 20, 600).own());
+
+    Element page = Jsoup.parse(Objects.requireNonNull(files.get(Review.HTML)));
+    assertThat(page.select("img, b")).isEmpty();
+    assertThat(List.of(".times", ".table", ".runs"))
+        .allSatisfy(part -> assertThat(page.select(part).text()).contains(text));
+    assertThat(Json.parse(page.expectFirst("#review script").data()).path("pool").toString())
+        .contains("&lt;img")
+        .doesNotContain("<img", "<b>");
+    assertThat(files.get(Review.MARKDOWN) + files.get(Review.APPENDIX))
+        .doesNotContain("<img", "<b>");
+  }
+
+  private static Requirements surviving(Survival survival) {
+    return Requirements.USUAL.with(survival);
+  }
+
+  private static Requirements p99(double ms) {
+    return new Requirements(Survival.USUAL, 0, 0, ms, 0);
+  }
+
+  private static Status status(Family family, Requirements wanted, Source... sources) {
+    Sizing sizing = Sizing.smallest(family.protocol, wanted.survival()).orElseThrow();
+    return new Timing(new Library(List.of(sources)), sizing, wanted)
+        .times()
+        .verdicts(wanted)
+        .findFirst()
+        .orElseThrow()
+        .status();
+  }
+
+  private static List<String> recommended(Requirements wanted, Source... sources) {
+    return new Review(List.of(sources))
+        .answer(wanted)
+        .json()
+        .path("recommendations")
+        .findValuesAsString("protocol");
+  }
+
+  private static String text(Requirements wanted, Source... sources) {
+    return String.join(
+        "\n",
+        TextRenderer.render(
+            new Review(List.of(sources)).answer(wanted).forTerminal(settings -> "a while"), 1_000));
+  }
+
+  private static Map<String, String> files(Source... sources) {
+    return new Review(List.of(sources)).files(Requirements.USUAL, new Sentence());
+  }
+}
