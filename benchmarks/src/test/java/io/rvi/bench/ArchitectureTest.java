@@ -20,7 +20,6 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.plan.Rules;
 import io.rvi.bench.report.Analysis;
-import io.rvi.bench.report.Metrics;
 import io.rvi.bench.run.Experiment;
 import io.rvi.bench.run.Experiments;
 import java.io.IOException;
@@ -114,7 +113,7 @@ final class ArchitectureTest {
   static final ArchRule PROPERTIES_ARE_READ_IN_THE_COMMAND_LINE =
       noClasses()
           .that()
-          .resideOutsideOfPackage("..bench.cli..")
+          .resideOutsideOfPackages("..bench.cli..", "..bench.doctor")
           .should()
           .callMethod(System.class, "getProperty", String.class)
           .orShould()
@@ -166,9 +165,9 @@ final class ArchitectureTest {
                 .collect(Collectors.joining("|", "\"/?(", ")([\"/]|, [a-z]+[\",]|\\.csv)")));
     List<String> found = new ArrayList<>();
     for (JavaClass type : all) {
-      // Metrics is exempt, because it is the one class that selects figures across experiments.
+      // Metrics selects the figures of all experiments, and KeyPhrases orders their conditions.
       if (type.isTopLevelClass()
-          && !type.isEquivalentTo(Metrics.class)
+          && !Set.of("Metrics", "KeyPhrases").contains(type.getSimpleName())
           && !type.getPackageName()
               .matches(".*[.](experiment[.].*|claims|attach|upgrade|jmh_generated)")) {
         String source = Files.readString(Sources.file(type));
@@ -188,6 +187,7 @@ final class ArchitectureTest {
             "DerivedTables: durability",
             "DerivedTables: slow",
             "FaultSchedule: faults",
+            "FaultsKey: faults",
             "SaturationAgainstFloor: rate",
             "Failover: outage");
   }
@@ -213,7 +213,7 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
-              "io.rvi.bench.*[.$](Outage|Slow|Rate|Durability|Crash|Loss|Fault)[A-Z].*");
+              "io.rvi.bench.*[.$](Outage|Slow|Rate|Durability|Crash|Loss|Fault(?!Schedule))[A-Z].*");
 
   /**
    * Only {@code Rules} may interpret a plan's rules version, which decides how its results are
@@ -313,13 +313,8 @@ final class ArchitectureTest {
           .resideInAnyPackage("..bench.render")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(
-              "..bench.plan",
-              "..bench.finding",
-              "..bench.bundle",
-              "..bench.upgrade",
-              "..bench.analysis",
-              "..bench.verify");
+          .haveNameMatching(
+              ".*bench[.]((plan|finding|upgrade|analysis|verify)[.]|bundle[.](?!Csv|FigureFiles)).*");
 
   @ArchTest
   static final ArchRule ONLY_THE_RENDERER_WRITES_HTML =

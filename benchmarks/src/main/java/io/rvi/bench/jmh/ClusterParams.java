@@ -63,6 +63,7 @@ public class ClusterParams extends LabParams {
         crashes);
   }
 
+  /** Returns the settings without a prefix, and those with the prefix of the given backend. */
   public static Map<String, String> settingsOf(String backend, String settings) {
     Map<String, String> given = new TreeMap<>();
     for (String setting : settings.split(SETTING_END, -1)) {

@@ -87,6 +87,7 @@ public class FailuresTolerated {
     @Param("50")
     public int lossRecords;
 
+    /** The load during the crashes. Its latency is not measured. */
     public LoadSpec loadSpec() {
       return LoadSpec.builder(ratePerSecond)
           .resumeMax(Duration.ofMillis(resumeMaxMs))

@@ -26,6 +26,7 @@ public final class InterleavedPlan {
 
   private InterleavedPlan() {}
 
+  /** The launcher estimates a fork from the same plan that the fork runs. */
   public static Plan of(
       List<Cell> cells, int ratePerSecond, int warmUpSeconds, int seconds, long seed) {
     WarmUpLimits limits = JmhWarmUp.limits(warmUpSeconds);

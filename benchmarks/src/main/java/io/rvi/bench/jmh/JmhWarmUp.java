@@ -19,6 +19,7 @@ public final class JmhWarmUp {
 
   private JmhWarmUp() {}
 
+  /** Returns a fixed warm-up, or one that lasts until the load is steady for {@link #AUTOMATIC}. */
   public static WarmUpLimits limits(int warmUpSeconds) {
     if (warmUpSeconds < AUTOMATIC) {
       throw new IllegalArgumentException(

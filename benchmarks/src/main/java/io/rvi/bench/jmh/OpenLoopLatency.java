@@ -78,7 +78,7 @@ public class OpenLoopLatency {
   public LoadFinding trial(ClusterParams cluster, Load load, WarmUpParams warmUp, TrialRun run)
       throws Exception {
     LoadSpec loadSpec = load.loadSpec(warmUp.limits());
-    Duration baselineTime = Duration.ofSeconds(load.baselineSeconds);
+    Duration baselineTime = Duration.ofSeconds(load.floorSeconds);
     try (PacedBaseline baseline = new PacedBaseline(cluster, loadSpec, baselineTime)) {
       baseline.measureBefore();
       CellFinding finding = run.of(cluster, cluster.cell(), loadSpec);
@@ -116,7 +116,7 @@ public class OpenLoopLatency {
 
     /** Seconds of each baseline run, before and after the trial; 0 skips the baseline. */
     @Param("12")
-    public int baselineSeconds;
+    public int floorSeconds;
 
     LoadSpec loadSpec(WarmUpLimits limits) {
       return LoadSpec.builder(ratePerSecond)

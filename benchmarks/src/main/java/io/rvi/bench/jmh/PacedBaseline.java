@@ -70,10 +70,10 @@ final class PacedBaseline implements AutoCloseable {
 
   private static void report(BaselineAtRate baseline, LoadFinding load) {
     if (baseline.carries(P50)) {
-      TrialFigures.millis("floor.p50", baseline.ns(P50));
+      TrialFigures.report("floor.p50", baseline.ns(P50) / 1e6, "ms");
     }
     if (baseline.carries(P99)) {
-      TrialFigures.millis("floor.p99", baseline.ns(P99));
+      TrialFigures.report("floor.p99", baseline.ns(P99) / 1e6, "ms");
       if (load.p99().carried()) {
         TrialFigures.report("p99.ratio", load.p99().valueNs() / baseline.ns(P99), "x");
       }

@@ -4,7 +4,7 @@ import io.rvi.api.Consistency;
 import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.config.Misfit;
 import io.rvi.bench.config.WorkloadKeys;
-import io.rvi.bench.experiment.outage.OutageSteps;
+import io.rvi.bench.experiment.outage.OutageEvents;
 import io.rvi.bench.plan.BackendSupport;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.OutageEvent;
@@ -72,7 +72,7 @@ public record Skip(String subject, String work, String reason) {
 
   private static Optional<Skip> ofEvent(Map<String, String> params, Cell cell, String topology) {
     String event = params.get("event");
-    if (event == null || OutageSteps.appliesTo(OutageEvent.valueOf(event), cell)) {
+    if (event == null || OutageEvents.appliesTo(OutageEvent.valueOf(event), cell)) {
       return Optional.empty();
     }
     String reason =

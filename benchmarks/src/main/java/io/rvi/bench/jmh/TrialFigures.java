@@ -65,7 +65,7 @@ public final class TrialFigures implements InternalProfiler {
   }
 
   /** Reports a time in milliseconds. */
-  static void millis(String name, double ns) {
+  static void millis(String name, long ns) {
     report(name, ns / 1e6, "ms");
   }
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +58,7 @@ class CreateCloseCyclesTest {
     }
     Sample late = Sample.now();
 
-    assertThat(early).isNotNull();
+    Objects.requireNonNull(early);
     String both = "after " + WARM_CYCLES + ": " + early + ", after " + CYCLES + ": " + late;
     assertThat(late.threads()).as(both).isLessThanOrEqualTo(most(early.threads(), COUNT_NOISE));
     assertThat(late.files()).as(both).isLessThanOrEqualTo(most(early.files(), COUNT_NOISE));

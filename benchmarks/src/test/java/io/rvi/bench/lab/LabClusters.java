@@ -24,6 +24,7 @@ public class LabClusters implements ContractClusters {
   private final Topology topology;
   private final Path base;
 
+  /** Each cluster gets a lab of its own in {@code base}. */
   public LabClusters(String backend, Topology topology, Path base) {
     this.backend = Lab.backend(backend);
     this.topology = topology;
@@ -44,6 +45,7 @@ public class LabClusters implements ContractClusters {
         topology == Topology.EMBEDDED ? LabCluster::new : PausableLabCluster::new);
   }
 
+  /** Starts a cluster, and hands it to the adapter together with the lab that must be closed. */
   public final <T extends ContractCluster> T start(
       int nodes, Map<String, String> overrides, Wiring wiring, BiFunction<Lab, Cluster, T> adapter)
       throws StartException {

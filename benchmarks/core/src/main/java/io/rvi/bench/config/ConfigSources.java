@@ -19,6 +19,7 @@ public record ConfigSources(
     properties = List.copyOf(properties);
   }
 
+  /** Reads the file, whose name may start with {@code ~/}, or returns null if none was given. */
   public @Nullable ConfigFile readFile() {
     return file == null
         ? null

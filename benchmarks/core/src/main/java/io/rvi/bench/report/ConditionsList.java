@@ -14,6 +14,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Lists everything that a run recorded of its machines and settings, for a report's appendix. */
 final class ConditionsList {
+  /** One recorded fact and its caption. */
   record Row(String name, String text) {}
 
   private final List<Row> rows = new ArrayList<>();

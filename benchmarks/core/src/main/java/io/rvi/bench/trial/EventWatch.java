@@ -34,7 +34,7 @@ final class EventWatch {
   private Optional<PageCache> cache;
 
   /** Starts to watch a cluster, of which the given nodes have pause logs. */
-  public EventWatch(Cluster cluster, Collection<NodeId> jvms) throws IOException {
+  EventWatch(Cluster cluster, Collection<NodeId> jvms) throws IOException {
     this.cluster = cluster;
     this.compilation = new CompilationWatch(cluster);
     this.cache = pageCache();

@@ -36,7 +36,7 @@ final class TimelineRecorder {
    *
    * @param group the number of appends that the load spec counts as one operation
    */
-  public TimelineRecorder(Cell cell, LoadSpec loadSpec, int group, int intervals) {
+  TimelineRecorder(Cell cell, LoadSpec loadSpec, int group, int intervals) {
     this.cell = cell;
     this.loadSpec = loadSpec;
     this.group = group;

@@ -1,5 +1,6 @@
 package io.rvi.bench.verify;
 
+import io.rvi.bench.analysis.Audits;
 import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.bundle.IntervalTimes;
 import io.rvi.bench.bundle.LoadTimes;
@@ -7,7 +8,6 @@ import io.rvi.bench.bundle.OperationTimes;
 import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.bundle.Timeline;
 import io.rvi.bench.finding.AckAudit;
-import io.rvi.bench.finding.Audits;
 import io.rvi.bench.finding.JvmPauses;
 import io.rvi.bench.finding.LoadConditions;
 import io.rvi.bench.finding.LoadFinding;

@@ -21,6 +21,7 @@ public final class BundleScribe {
         .getBytes(StandardCharsets.UTF_8);
   }
 
+  /** Writes bundles into the given directory until it is killed. */
   public static void main(String[] arguments) throws IOException {
     for (int number = 0; ; number++) {
       BundleWriter writer =

@@ -6,7 +6,7 @@ import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.finding.Audits;
+import io.rvi.bench.analysis.Audits;
 import io.rvi.bench.history.Checker;
 import io.rvi.bench.history.HistoryClock;
 import io.rvi.bench.history.HistoryEvent;

@@ -148,14 +148,17 @@ record LinkClaims(Plan plan, Findings findings) {
         && two.get(0).most() / two.get(1).least() <= 1 + BAND;
   }
 
+  private boolean isDelayedLognormally() {
+    return Loads.delay(plan.loadSpec()).orElseThrow() instanceof Delay.Lognormal;
+  }
+
   private Claim percentiles() {
     String id = "C16";
     String claim =
         "with three replicas, a majority's p99 is one follower's p90, and ISR's p99 is"
             + " one follower's p99.5";
     Optional<String> unfit = unfit();
-    if (unfit.isEmpty()
-        && !(Loads.delay(plan.loadSpec()).orElseThrow() instanceof Delay.Lognormal)) {
+    if (unfit.isEmpty() && !isDelayedLognormally()) {
       unfit = Optional.of("links were not delayed lognormally (linkDelay)");
     }
     boolean isOfBoth = cells(3).size() == Replication.values().length;

@@ -83,6 +83,7 @@ public final class Samples {
     return conditions(standing, "{}", "{}");
   }
 
+  /** The conditions of a run with the given JSON files, and without a parity sheet. */
   public static Conditions conditions(
       Conditions.Standing standing, String config, String environment) {
     RecordedSettings settings = RecordedSettings.of(Json.parse(config));
@@ -94,6 +95,7 @@ public final class Samples {
         settings.command());
   }
 
+  /** The data of a report, with the qualifiers that its figures imply. */
   public static ReportData data(
       DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
     Qualifiers qualifiers = qualifiers(table, figures, conditions);
@@ -141,6 +143,7 @@ public final class Samples {
     return TextRenderer.render(new FirstScreen(Analyses.all(), data(table)).terminal(), width);
   }
 
+  /** Returns a copy in which the cells have the given declarations. */
   public static ReportData declaring(ReportData data, Map<String, Cell.Declaration> declarations) {
     return new ReportData(
         data.table(),

@@ -70,6 +70,7 @@ public final class SharedRuns {
     return Objects.requireNonNull(report.get(file), file);
   }
 
+  /** Copies a bundle, so that a test may change it. */
   public static Bundle copy(Path source, Path parent) throws IOException {
     Path target = parent.resolve(source.getFileName());
     try (Stream<Path> files = Files.walk(source)) {

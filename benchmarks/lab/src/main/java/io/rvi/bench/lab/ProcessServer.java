@@ -43,8 +43,7 @@ final class ProcessServer implements Server {
   private volatile boolean paused;
 
   /** Takes over a started process, and begins to read its output. */
-  public ProcessServer(
-      String name, Process process, Path log, Path pidFile, Consumer<ProcessServer> onEnd)
+  ProcessServer(String name, Process process, Path log, Path pidFile, Consumer<ProcessServer> onEnd)
       throws IOException {
     this.name = name;
     this.process = process;

@@ -18,7 +18,7 @@ final class ServerSlot {
   private volatile @Nullable Server server;
 
   /** Creates an empty slot for the named server. */
-  public ServerSlot(String name, Starter starter, Watcher watcher) {
+  ServerSlot(String name, Starter starter, Watcher watcher) {
     this.name = name;
     this.starter = starter;
     this.watcher = watcher;

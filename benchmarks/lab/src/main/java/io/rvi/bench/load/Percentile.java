@@ -31,7 +31,8 @@ public record Percentile(
   }
 
   /** A percentile that has enough samples, and falls among operations that succeeded. */
-  public static Percentile measured(double quantile, long valueNs, long samples, long serviceNs) {
+  public static Percentile measured(
+      double quantile, long valueNs, long samples, @Nullable Long serviceNs) {
     return new Percentile(quantile, valueNs, false, true, samples, serviceNs);
   }
 

@@ -34,7 +34,7 @@ public record WarmUpCurve(List<Window> windows, boolean steady) {
   /**
    * One time window of warm-up load.
    *
-   * @param load the name of the load shape; latencies are comparable only within one shape
+   * @param load the name of the kind of load; latencies are comparable only within one kind
    * @param operations the number of successful operations
    * @param p50Ns their median latency, or 0 if there were none
    * @param compilationMs the most time that any one JVM spent compiling in this window

@@ -29,6 +29,7 @@ public final class Commands {
     return PLACES.stream().anyMatch(place -> Files.isExecutable(place.resolve(command)));
   }
 
+  /** Returns the path of a system command, or its bare name, which the PATH then resolves. */
   public static String located(String command) {
     return PLACES.stream()
         .map(place -> place.resolve(command))

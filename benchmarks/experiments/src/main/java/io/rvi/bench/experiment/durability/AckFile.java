@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment.durability;
 
-import io.rvi.bench.finding.Audits;
+import io.rvi.bench.analysis.Audits;
 import io.rvi.bench.history.AppendOutcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.rvi.bench.experiment.faults;
 
+import io.rvi.bench.analysis.Audits;
 import io.rvi.bench.bundle.RunFiles;
-import io.rvi.bench.finding.Audits;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.os.LabException;
 import io.rvi.spi.StartException;
@@ -17,7 +17,7 @@ final class FaultRun {
   private final Lab lab;
 
   /** Creates a runner that starts its clusters in the given lab. */
-  public FaultRun(Lab lab) {
+  FaultRun(Lab lab) {
     this.lab = lab;
   }
 

@@ -1,9 +1,9 @@
 package io.rvi.bench.experiment.faults;
 
+import io.rvi.bench.analysis.Audits;
 import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.bundle.RunFiles;
-import io.rvi.bench.finding.Audits;
 import io.rvi.bench.history.Checker;
 import io.rvi.bench.plan.Rules;
 import java.io.IOException;

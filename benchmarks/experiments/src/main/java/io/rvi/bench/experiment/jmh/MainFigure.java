@@ -103,11 +103,8 @@ record MainFigure(String name, Kind kind, String meaning, Role role, @Nullable S
 
   static MainFigure against(Cell cell, Cell other) {
     String flush = other.flush() == cell.flush() ? "" : " " + Figures.flush(other.flush());
-    return new MainFigure(
-        Labels.against(cell, other),
-        Kind.LATENCY,
-        "Median latency relative to " + other.backend() + flush,
-        Role.CLUSTER,
-        other.name());
+    String name = Labels.against(cell, other);
+    String meaning = "Median latency relative to " + other.backend() + flush;
+    return new MainFigure(name, Kind.LATENCY, meaning, Role.CLUSTER, other.name());
   }
 }

@@ -92,7 +92,7 @@ final class LatencyVerdicts {
   }
 
   /** Compares all cells that have enough repetitions for an interval. */
-  public LatencyVerdicts(Plan plan, Findings findings) {
+  LatencyVerdicts(Plan plan, Findings findings) {
     this.plan = plan;
     this.findings = findings;
     Map<FigureId, double[]> latencies = ForkLatencies.of(plan, findings);

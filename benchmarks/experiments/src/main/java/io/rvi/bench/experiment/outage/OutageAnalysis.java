@@ -82,7 +82,7 @@ public abstract class OutageAnalysis implements Analysis {
     return own == null
         ? List.of()
         : own.cells().stream()
-            .filter(scope -> OutageSteps.has(own, scope, OutageEvent.LEADER_KILL))
+            .filter(scope -> OutageEvents.has(own, scope, OutageEvent.LEADER_KILL))
             .map(OutagePlan.Scope::cell)
             .filter(cell -> Predictions.tolerance(cell).writesResume() > 0)
             .filter(cell -> !cell.has(Cell.Trait.NOTICES_KILLS))

@@ -222,7 +222,7 @@ public final class OutageExperiment extends OutageAnalysis implements Experiment
    */
   private static boolean hasAny(PlanDraft draft, Cell cell, List<OutageEvent> events) {
     SkippedEvents.note(draft, cell, events);
-    return events.stream().anyMatch(event -> OutageSteps.appliesTo(event, cell));
+    return events.stream().anyMatch(event -> OutageEvents.appliesTo(event, cell));
   }
 
   private static OutagePlan.Scope scope(Cell cell, int trials, @Nullable List<OutageEvent> events) {

@@ -33,7 +33,7 @@ final class SkippedEvents {
     if (!cuts.isEmpty() && cell.replicas() > 1) {
       draft.skips(cell.backend(), cuts, Feature.LINK_FAULTS);
     }
-    String untimed = labels(wanted, OutageSteps.BESIDES_KILLS);
+    String untimed = labels(wanted, OutageEvents.BESIDES_KILLS);
     if (!untimed.isEmpty() && cell.has(Cell.Trait.FIXED_DETECTION)) {
       draft.note(
           cell.backend()

@@ -2,7 +2,7 @@ package io.rvi.bench.experiment.tolerance;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
-import io.rvi.bench.finding.Audits;
+import io.rvi.bench.analysis.Audits;
 import io.rvi.bench.finding.TrialException;
 import io.rvi.bench.history.Checker;
 import io.rvi.bench.history.HistoryClock;

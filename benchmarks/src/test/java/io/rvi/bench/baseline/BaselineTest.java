@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
-class FloorTest {
+class BaselineTest {
   private static final Duration SHORT = Duration.ofMillis(200);
 
   @TempDir private Path base;

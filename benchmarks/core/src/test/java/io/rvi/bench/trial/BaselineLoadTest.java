@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks how long a baseline is measured beside a load. */
-final class BaselineShapeTest {
+final class BaselineLoadTest {
   @ParameterizedTest
   @CsvSource({
     "300, 10, 10",

@@ -1,9 +1,10 @@
-package io.rvi.bench.finding;
+package io.rvi.bench.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.fault.FaultEvidence;
 import io.rvi.bench.fault.FaultOutcome;
+import io.rvi.bench.finding.AckAudit;
 import io.rvi.bench.history.AppendOutcome;
 import io.rvi.bench.history.HistoryEvent;
 import io.rvi.bench.history.HistoryWriter;

@@ -1,6 +1,7 @@
-package io.rvi.bench.finding;
+package io.rvi.bench.analysis;
 
 import io.rvi.bench.fault.FaultOutcome;
+import io.rvi.bench.finding.AckAudit;
 import io.rvi.bench.history.AppendOutcome;
 import io.rvi.bench.history.Checker;
 import io.rvi.bench.history.HistoryEvent;
