@@ -246,7 +246,8 @@ final class ArchitectureTest {
             call ->
                 call.matches(
                     "(Lab|Cluster|ZooKeeperEnsemble|Fleet|FaultRunner|RunningBaseline|OpenLoop|ClosedLoop)\\..*|.*Backend\\.(startNode|connect|launch)"))
-        .containsOnly("Lab.backend", "Lab.backends");
+        // These look up a backend, and remove private names from a text.
+        .containsOnly("Lab.backend", "Lab.backends", "Fleet.redact");
   }
 
   /**
