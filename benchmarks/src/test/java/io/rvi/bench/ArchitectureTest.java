@@ -166,10 +166,11 @@ final class ArchitectureTest {
     List<String> found = new ArrayList<>();
     for (JavaClass type : all) {
       // Metrics selects the figures of all experiments, and KeyPhrases orders their conditions.
+      // The package remote spells the verbs of kubectl, which an experiment may share.
       if (type.isTopLevelClass()
           && !Set.of("Metrics", "KeyPhrases").contains(type.getSimpleName())
           && !type.getPackageName()
-              .matches(".*[.](experiment[.].*|claims|attach|upgrade|jmh_generated)")) {
+              .matches(".*[.](experiment[.].*|claims|attach|upgrade|remote|jmh_generated)")) {
         String source = Files.readString(Sources.file(type));
         names
             .matcher(source)

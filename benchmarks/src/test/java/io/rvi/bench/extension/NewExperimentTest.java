@@ -3,6 +3,7 @@ package io.rvi.bench.extension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.extension.firstappend.FirstAppendExperiment;
 import io.rvi.bench.figure.ResultId;
 import io.rvi.bench.report.Analysis;
 import io.rvi.bench.testing.Reports;

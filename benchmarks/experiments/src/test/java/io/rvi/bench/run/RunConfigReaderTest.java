@@ -56,6 +56,13 @@ final class RunConfigReaderTest {
   }
 
   @Test
+  void shouldCheckTheReplicaCountsOfEverySelectedExperiment() {
+    assertThat(read("experiment=rate,distance", "replicas=3,5", "rateReplicas=3").clusterSizes())
+        .containsExactly(3, 5);
+    assertThat(read("experiment=rate", "rateReplicas=5").clusterSizes()).containsExactly(5);
+  }
+
+  @Test
   void shouldLetTheUsersWarmUpWinOverThePresets() {
     assertThat(read("warmup=7s").value(RunKeys.WARMUP_MAX)).isZero();
     assertThat(read("warmup=7s", "warmupMax=9s").value(RunKeys.WARMUP_MAX)).hasSeconds(9);

@@ -4,8 +4,6 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.host.Party;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.LabCluster;
-import io.rvi.bench.lab.LabClusters;
 import io.rvi.bench.lab.Links;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.Wiring;

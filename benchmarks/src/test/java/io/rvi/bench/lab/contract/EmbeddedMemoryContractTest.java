@@ -1,5 +1,6 @@
-package io.rvi.bench.lab;
+package io.rvi.bench.lab.contract;
 
+import io.rvi.bench.lab.Topology;
 import io.rvi.contract.ContractClusters;
 import io.rvi.contract.LogContract;
 import java.nio.file.Path;

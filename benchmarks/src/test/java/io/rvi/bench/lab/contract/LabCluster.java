@@ -1,7 +1,9 @@
-package io.rvi.bench.lab;
+package io.rvi.bench.lab.contract;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.Lab;
 import io.rvi.contract.ContractCluster;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;
@@ -10,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Adapts a lab cluster to the interface of the contract tests. */
-public class LabCluster implements ContractCluster {
+class LabCluster implements ContractCluster {
   private final Lab lab;
   private final Cluster cluster;
 
-  public LabCluster(Lab lab, Cluster cluster) {
+  LabCluster(Lab lab, Cluster cluster) {
     this.lab = lab;
     this.cluster = cluster;
   }

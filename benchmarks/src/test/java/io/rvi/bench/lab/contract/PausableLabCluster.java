@@ -1,7 +1,9 @@
-package io.rvi.bench.lab;
+package io.rvi.bench.lab.contract;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.Lab;
 import io.rvi.contract.PausableCluster;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;

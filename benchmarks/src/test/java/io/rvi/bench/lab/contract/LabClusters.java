@@ -1,5 +1,11 @@
-package io.rvi.bench.lab;
+package io.rvi.bench.lab.contract;
 
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.JvmSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.Wiring;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.ContractClusters;
 import io.rvi.spi.Feature;
@@ -14,7 +20,7 @@ import java.util.function.BiFunction;
  * Creates lab clusters for the contract tests. Each cluster gets a separate lab, which is closed
  * together with the cluster.
  */
-public class LabClusters implements ContractClusters {
+class LabClusters implements ContractClusters {
   /**
    * The backend instance of the latest cluster, once a cluster has started. With the {@code memory}
    * backend, a node's data can be read only by the instance that wrote it.
@@ -24,8 +30,7 @@ public class LabClusters implements ContractClusters {
   private final Topology topology;
   private final Path base;
 
-  /** Each cluster gets a lab of its own in {@code base}. */
-  public LabClusters(String backend, Topology topology, Path base) {
+  LabClusters(String backend, Topology topology, Path base) {
     this.backend = Lab.backend(backend);
     this.topology = topology;
     this.base = base;
@@ -45,8 +50,7 @@ public class LabClusters implements ContractClusters {
         topology == Topology.EMBEDDED ? LabCluster::new : PausableLabCluster::new);
   }
 
-  /** Starts a cluster, and hands it to the adapter together with the lab that must be closed. */
-  public final <T extends ContractCluster> T start(
+  final <T extends ContractCluster> T start(
       int nodes, Map<String, String> overrides, Wiring wiring, BiFunction<Lab, Cluster, T> adapter)
       throws StartException {
     Lab lab = Lab.open(base);

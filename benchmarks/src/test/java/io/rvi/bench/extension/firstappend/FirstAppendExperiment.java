@@ -1,4 +1,4 @@
-package io.rvi.bench.extension;
+package io.rvi.bench.extension.firstappend;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;

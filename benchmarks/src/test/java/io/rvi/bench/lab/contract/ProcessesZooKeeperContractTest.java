@@ -1,19 +1,20 @@
-package io.rvi.bench.lab;
+package io.rvi.bench.lab.contract;
 
+import io.rvi.bench.lab.Topology;
 import io.rvi.contract.ContractClusters;
 import io.rvi.contract.LogContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the log contract tests against backend {@code ratis} in topology {@code processes}. */
+/** Runs the log contract tests against backend {@code zookeeper} in topology {@code processes}. */
 @Tag("clusters")
 @Tag("reference")
-final class ProcessesRatisContractTest extends LogContract {
+final class ProcessesZooKeeperContractTest extends LogContract {
   @TempDir static Path base;
 
   @Override
   protected ContractClusters clusters() {
-    return new LabClusters("ratis", Topology.PROCESSES, base);
+    return new LabClusters("zookeeper", Topology.PROCESSES, base);
   }
 }
