@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.Cell;
+import io.rvi.bench.run.Skip;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import java.util.ArrayList;
@@ -35,10 +36,12 @@ public final class ForkCells {
     String benchmark = LatencyByReplicas.class.getSimpleName();
     List<Cell> asked = asked(params);
     List<Cell> cells =
-        asked.stream().filter(cell -> Skip.of(benchmark, params, cell).isEmpty()).toList();
+        asked.stream()
+            .filter(cell -> BenchmarkSkips.of(benchmark, params, cell).isEmpty())
+            .toList();
     if (cells.isEmpty()) {
       throw new IllegalArgumentException(
-          Skip.errors(Skip.of(benchmark, params, asked.get(0)).stream().toList()).get(0));
+          Skip.errors(BenchmarkSkips.of(benchmark, params, asked.get(0)).stream().toList()).get(0));
     }
     return cells;
   }

@@ -7,7 +7,6 @@ import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.config.FlushChoices;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.MinInSyncSweep;
-import io.rvi.bench.config.Misfit;
 import io.rvi.bench.config.OneJvm;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunKeys;
@@ -23,9 +22,7 @@ import io.rvi.bench.plan.Workload;
 import io.rvi.bench.report.Analyses;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
-import io.rvi.spi.LogBackend;
 import io.rvi.spi.SettingType;
-import io.rvi.spi.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,7 +31,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -101,43 +97,37 @@ public final class PlanDraft {
 
   /** Whether a backend can run the experiment being planned; if not, the user is told why. */
   public boolean supports(String backend) {
-    String topology = "topology=" + config.topology().name().toLowerCase(Locale.ROOT);
-    return !skips(
-            backend,
-            topology,
-            support -> support.lacks(config.topology(), config.value(OneJvm.KEY)))
+    return !skips(Skip.ofTopology(backend, config.topology(), config.value(OneJvm.KEY)))
         && !skips(backend, experiment, support -> support.lacksExperiment(experiment));
   }
 
   private boolean supports(Grid.Point point) {
-    String flush = "flush=" + CommonSettings.FLUSH.type().writer().apply(point.flush());
     return supports(point.backend())
-        && !skips(point.backend(), flush, support -> support.lacks(point.flush()))
+        && !skips(Skip.ofFlush(point.backend(), point.flush()))
         && fits(cell(point, Map.of()));
   }
 
   /** Whether a cell could commit a record; if not, the user is told why. */
   private boolean fits(Cell cell) {
-    LogBackend backend = Lab.backend(cell.backend());
-    Settings settings = Settings.resolve(backend.settings(), cell.settings());
-    Optional<String> skip =
-        Misfit.of(backend, settings, cell.replicas(), cell.recordBytes())
-            .map(misfit -> cell.backend() + " skips " + misfit.work() + ": " + misfit.reason());
+    Optional<String> skip = Skip.ofMisfit(cell).map(Skip::warning);
     skip.ifPresent(this::note);
     skip.ifPresent(misfits::add);
     return skip.isEmpty();
   }
 
+  private boolean skips(Optional<Skip> skip) {
+    skip.ifPresent(
+        one -> {
+          note(one.warning());
+          skipped.computeIfAbsent(one.subject(), any -> new LinkedHashSet<>()).add(one.warning());
+        });
+    return skip.isPresent();
+  }
+
   /** Whether a backend has a reason to skip some work; if so, the user is told. */
   public boolean skips(
       String backend, String work, Function<BackendSupport, Optional<String>> reason) {
-    Optional<String> why = reason.apply(BackendSupport.of(backend));
-    if (why.isPresent()) {
-      String text = backend + " skips " + work + ": " + why.get();
-      note(text);
-      skipped.computeIfAbsent(backend, any -> new LinkedHashSet<>()).add(text);
-    }
-    return why.isPresent();
+    return skips(Skip.of(backend, work, reason));
   }
 
   /** Whether a backend must skip some work because it lacks a feature; if so, the user is told. */

@@ -1,9 +1,9 @@
 package io.rvi.bench.cli.jmh;
 
 import io.rvi.bench.experiment.jmh.Combination;
+import io.rvi.bench.jmh.BenchmarkSkips;
 import io.rvi.bench.jmh.ForkCells;
 import io.rvi.bench.jmh.SaturationAgainstFloor;
-import io.rvi.bench.jmh.Skip;
 import io.rvi.bench.plan.Cell;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,7 +15,7 @@ import org.openjdk.jmh.runner.Defaults;
 
 /**
  * Crosses the selected benchmarks' parameters as JMH does, and leaves out the cells that must be
- * {@linkplain Skip skipped}.
+ * {@linkplain BenchmarkSkips skipped}.
  */
 final class Combinations {
 
@@ -30,7 +30,7 @@ final class Combinations {
                     one.benchmark(),
                     one.params(),
                     one.cells().stream()
-                        .filter(cell -> Skip.of(one.name(), one.params(), cell).isEmpty())
+                        .filter(cell -> BenchmarkSkips.of(one.name(), one.params(), cell).isEmpty())
                         .toList(),
                     one.forks()))
         .filter(one -> !one.cells().isEmpty())

@@ -1,11 +1,12 @@
 package io.rvi.bench.cli.jmh;
 
 import io.rvi.bench.experiment.jmh.Combination;
+import io.rvi.bench.jmh.BenchmarkSkips;
 import io.rvi.bench.jmh.FailuresTolerated;
-import io.rvi.bench.jmh.Skip;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.run.PlannedRun;
+import io.rvi.bench.run.Skip;
 import io.rvi.bench.run.TimeRange;
 import io.rvi.bench.run.UnequalSettings;
 import java.nio.file.Path;
@@ -47,7 +48,9 @@ record PlannedCommand(
     for (BenchmarkListEntry entry : selection.entries()) {
       for (Combination one : Combinations.asked(options, entry)) {
         asked++;
-        one.cells().forEach(cell -> Skip.of(one.name(), one.params(), cell).ifPresent(skips::add));
+        one.cells()
+            .forEach(
+                cell -> BenchmarkSkips.of(one.name(), one.params(), cell).ifPresent(skips::add));
       }
       Combinations.of(options, entry)
           .forEach(one -> parts.add(new CombinationPlanner(options, entry, one).plan()));

@@ -11,7 +11,6 @@ import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.jmh.ClusterParams;
 import io.rvi.bench.jmh.ForkCells;
-import io.rvi.bench.jmh.Skip;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.os.LabException;
@@ -20,6 +19,7 @@ import io.rvi.bench.remote.Fleet;
 import io.rvi.bench.remote.HostSpec;
 import io.rvi.bench.run.HostRoles;
 import io.rvi.bench.run.PlannedClusters;
+import io.rvi.bench.run.Skip;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -221,9 +221,8 @@ final class Preflight {
     for (String name : values("backend")) {
       BackendSupport support = BackendSupport.of(name);
       if (largest("lossRecords") > 0) {
-        support
-            .lacksOfflineReading()
-            .ifPresent(why -> options.warnInTable(name + " skips disk losses: " + why));
+        Skip.of(name, "disk losses", BackendSupport::lacksOfflineReading)
+            .ifPresent(skip -> options.warnInTable(skip.warning()));
       }
       for (String text : values(SettingsParameter.NAME)) {
         Settings settings =
