@@ -74,7 +74,7 @@ final class PlanCommand implements Callable<Integer> {
     PlannedRun run = PlanDraft.plan(options.read(context));
     Plan plan = run.plan();
     Terminal terminal = context.terminal();
-    run.notes().forEach(note -> terminal.say("note: " + note));
+    run.inputs().notes().forEach(note -> terminal.say("note: " + note));
     if (!run.config().topology().isRemote()) {
       new MemoryCheck(run)
           .pairing(MemoryBudget.of(Fleet.NONE))

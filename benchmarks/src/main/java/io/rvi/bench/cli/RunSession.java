@@ -35,7 +35,6 @@ import io.rvi.bench.run.MachineSurvey;
 import io.rvi.bench.run.PlannedRun;
 import io.rvi.bench.run.ResumeJournal;
 import io.rvi.bench.run.RunIdentity;
-import io.rvi.bench.run.RunInputs;
 import io.rvi.bench.run.RunJudge;
 import io.rvi.bench.run.ServerConfigurations;
 import io.rvi.bench.run.StoredSettings;
@@ -87,7 +86,7 @@ final class RunSession {
    * @return the exit code
    */
   int run(Fleet fleet, boolean json) throws IOException, StartException, InterruptedException {
-    planned.notes().forEach(note -> context.terminal().say("note: " + note));
+    planned.inputs().notes().forEach(note -> context.terminal().say("note: " + note));
     workPlace.open();
     try {
       Testbed testbed = testbed(fleet);
@@ -177,13 +176,14 @@ final class RunSession {
               "This preview halts nodes in one JVM; by default, other presets kill real processes.");
     }
     try {
-      RunInputs.write(
-          writer,
-          planned,
-          file == null ? null : StoredSettings.ofFiles(config),
-          parity,
-          machines,
-          VersionProvider.version());
+      planned
+          .inputs()
+          .write(
+              writer,
+              file == null ? null : StoredSettings.ofFiles(config),
+              parity,
+              machines,
+              VersionProvider.version());
       try (ResumeJournal journal = startJournal(writer, testbed.fleet())) {
         return measure(testbed, plan, session, journal, json);
       }
@@ -301,7 +301,7 @@ final class RunSession {
       boolean json)
       throws IOException {
     RemoteHost lost = findings.complete() ? null : fleet.lost().orElse(null);
-    List<String> circumstances = planned.circumstances();
+    List<String> circumstances = planned.inputs().circumstances();
     circumstances.addAll(RunConditions.of(plan));
     if (journal.interruptions() > 0) {
       circumstances.add(Figures.count(journal.interruptions(), "interruption", "interruptions"));

@@ -20,7 +20,8 @@ final class ProgramCheck {
   /** Returns the result of the check, or empty if the run needs no external program. */
   static Optional<Result> result(PlannedRun run) {
     try {
-      List<String> products = run.install().values().stream().map(Installation::product).toList();
+      List<String> products =
+          run.inputs().install().values().stream().map(Installation::product).toList();
       return products.isEmpty()
           ? Optional.empty()
           : Optional.of(new Result(NAME, Grade.FINE, String.join(", ", products)));

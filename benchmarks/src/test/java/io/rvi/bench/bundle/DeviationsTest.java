@@ -119,7 +119,8 @@ final class DeviationsTest {
           raft.raft.server.log.force.sync.num=1 | raft-n3-group-1024 | raft with an fsync at least every entry
           """)
   void shouldLabelACellWhoseDurabilityAKeyChanges(String setting, String cell, String label) {
-    Deviations found = plan("replicas=3", "flush=none,group", "allow=flush", setting).deviations();
+    Deviations found =
+        plan("replicas=3", "flush=none,group", "allow=flush", setting).inputs().deviations();
 
     assertThat(found.labels(cell::equals)).containsExactly(label);
     assertThat(found.labels(name -> name.charAt(0) != cell.charAt(0))).isEmpty();
@@ -127,7 +128,8 @@ final class DeviationsTest {
 
   @Test
   void shouldStoreNothingForARunThatIsAsAsked() {
-    assertThat(plan("isr.truncation=leader-epoch").deviations()).isEqualTo(Deviations.NONE);
+    assertThat(plan("isr.truncation=leader-epoch").inputs().deviations())
+        .isEqualTo(Deviations.NONE);
   }
 
   @Test
@@ -141,7 +143,7 @@ final class DeviationsTest {
     assertThat(StoredSettings.resolved(run.config().assignments()))
         .doesNotContain("corp", "/team")
         .contains("<hidden>");
-    assertThat(run.files().values())
+    assertThat(run.inputs().files().values())
         .isNotEmpty()
         .allSatisfy(text -> assertThat(text).doesNotContain("corp"));
   }

@@ -113,8 +113,8 @@ final class DesignsPlanTest {
     assertThat(power.events())
         .containsExactly(DurabilityEvent.ACKER_WITH_LAGGARDS, DurabilityEvent.ACKER_LAST);
     assertThat(power.trials()).isEqualTo(5);
-    assertThat(run.deviations().settings()).isEmpty();
-    assertThat(run.notes()).noneMatch(note -> note.contains("kafka"));
+    assertThat(run.inputs().deviations().settings()).isEmpty();
+    assertThat(run.inputs().notes()).noneMatch(note -> note.contains("kafka"));
   }
 
   @Test
@@ -122,7 +122,7 @@ final class DesignsPlanTest {
     PlannedRun run = designs("ratePerSecond=3000");
 
     assertThat(LoadLevel.of(run.plan())).containsExactly(LoadLevel.BASE);
-    assertThat(run.notes()).anyMatch(note -> note.contains("highRatePerSecond"));
+    assertThat(run.inputs().notes()).anyMatch(note -> note.contains("highRatePerSecond"));
   }
 
   @ParameterizedTest

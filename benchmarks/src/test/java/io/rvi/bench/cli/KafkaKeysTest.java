@@ -140,6 +140,7 @@ final class KafkaKeysTest {
 
     assertThat(
             PlanDraft.plan(read("isr,kafka", "partitioner.ignore.keys=true"))
+                .inputs()
                 .deviations()
                 .ofTable())
         .containsExactly(warning);

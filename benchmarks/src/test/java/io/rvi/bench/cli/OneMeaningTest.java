@@ -58,7 +58,7 @@ final class OneMeaningTest {
     PlannedRun run = planned(file);
 
     assertThat(run.plan().cells()).map(Cell::name).containsOnly(cells.split(" ", -1));
-    assertThat(run.deviations().ofTable()).anyMatch(line -> line.startsWith(note));
+    assertThat(run.inputs().deviations().ofTable()).anyMatch(line -> line.startsWith(note));
     for (String benchmark : BENCHMARKS) {
       Typed plan = Typed.rvi("plan", benchmark, "-c", file.toString());
       assertThat(plan.code()).as(plan.err()).isEqualTo(ExitCode.FINE);
@@ -79,14 +79,15 @@ final class OneMeaningTest {
     assertThat(run.trials().stream().flatMap(trial -> trial.cells().stream()))
         .isNotEmpty()
         .allMatch(cell -> cell.minInSync() <= cell.replicas());
-    assertThat(run.deviations().ofTable())
+    assertThat(run.inputs().deviations().ofTable())
         .anyMatch(line -> line.startsWith("isr skips replicas=3"));
   }
 
   @Test
   @Tag("slow")
   void shouldSayBelowTheTableWhatWasLeftOut() throws IOException {
-    Deviations found = planned(write("replicas: [1, 3] / min.insync.replicas: 2")).deviations();
+    Deviations found =
+        planned(write("replicas: [1, 3] / min.insync.replicas: 2")).inputs().deviations();
     ReportData data = StoredReport.data(Bundle.open(Checkout.bundle("20261229T040646Z-398d9547")));
 
     assertThat(table(data.withDeviations(RunFiles.write(found))))

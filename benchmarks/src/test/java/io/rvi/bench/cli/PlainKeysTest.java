@@ -57,11 +57,12 @@ final class PlainKeysTest {
 
     assertThat(run.config().settingsOf(own).given()).containsKey(key);
     boolean isReported =
-        run.deviations().ofTable().stream()
+        run.inputs().deviations().ofTable().stream()
             .anyMatch(line -> line.startsWith(key + " does not reach " + product + " ("));
     assertThat(run.config().settingsOf(product).given().containsKey(key)).isNotEqualTo(isReported);
     if (!isReported) {
-      assertThat(run.deviations().ofTable()).noneMatch(line -> line.contains("differ in " + key));
+      assertThat(run.inputs().deviations().ofTable())
+          .noneMatch(line -> line.contains("differ in " + key));
     }
   }
 
@@ -81,7 +82,7 @@ final class PlainKeysTest {
 
     assertThat(run.config().settingsOf("kafka").given()).containsEntry(key, value);
     assertThat(run.config().settingsOf("isr").given()).containsKey(key);
-    assertThat(run.deviations().ofTable()).isEmpty();
+    assertThat(run.inputs().deviations().ofTable()).isEmpty();
     Typed jmh =
         Typed.rvi(
             "plan", "FailuresTolerated", "-p", "backend=isr,kafka", "-p", "settings=" + typed);
@@ -109,7 +110,7 @@ final class PlainKeysTest {
     PlannedRun run = plan("isr,kafka", "log.retention.ms=1h", "kafka.log.retention.hours=2");
 
     assertThat(run.config().settingsOf("kafka").given()).containsOnlyKeys("log.retention.hours");
-    assertThat(run.deviations().ofTable())
+    assertThat(run.inputs().deviations().ofTable())
         .singleElement()
         .asString()
         .contains("differ in log.retention.ms (isr 3600000ms, kafka 7200000ms)");
@@ -127,7 +128,7 @@ final class PlainKeysTest {
           """)
   void shouldWarnOfABackendThatCannotFollowAndGiveTheSpelling(
       String backends, String typed, String warning, String spelling) {
-    assertThat(plan(backends, typed).deviations().ofTable())
+    assertThat(plan(backends, typed).inputs().deviations().ofTable())
         .anyMatch(line -> line.startsWith(warning) && line.endsWith("write " + spelling));
     Shell shell = new Shell();
     shell.run(ExitCode.FINE, "plan", "-Pbackend=" + backends, "-P" + typed);
@@ -137,14 +138,14 @@ final class PlainKeysTest {
                 .err())
         .contains(warning);
     String prefixed = spelling + typed.substring(typed.indexOf('='));
-    assertThat(plan(backends, prefixed).deviations().ofTable())
+    assertThat(plan(backends, prefixed).inputs().deviations().ofTable())
         .noneMatch(line -> line.contains("does not reach"));
   }
 
   @ParameterizedTest
   @CsvSource({"linger=5ms", "storage.stall.max=2s", "leader.imbalance.check.interval=10s"})
   void shouldWarnOfACommonKeyThatAProductIgnores(String typed) {
-    assertThat(plan("raft,ratis", "flush=group", typed).deviations().ofTable())
+    assertThat(plan("raft,ratis", "flush=group", typed).inputs().deviations().ofTable())
         .anyMatch(line -> line.startsWith("ratis cannot follow " + typed));
   }
 
@@ -152,7 +153,7 @@ final class PlainKeysTest {
   void shouldKeepFromRatisABufferThatItCouldNotStartWith() {
     String key = "raft.server.log.appender.buffer.byte-limit";
 
-    assertThat(plan("raft,ratis", "flush=group", key + "=16MiB").deviations().ofTable())
+    assertThat(plan("raft,ratis", "flush=group", key + "=16MiB").inputs().deviations().ofTable())
         .anyMatch(line -> line.startsWith(key + " does not reach ratis (Ratis needs"));
   }
 
@@ -166,7 +167,8 @@ final class PlainKeysTest {
     PlannedRun run = plan("raft,ratis", "flush=group", first, second);
 
     assertThat(run.config().settingsOf("ratis").given()).hasSize(2);
-    assertThat(run.deviations().ofTable()).noneMatch(line -> line.contains("does not reach"));
+    assertThat(run.inputs().deviations().ofTable())
+        .noneMatch(line -> line.contains("does not reach"));
     String settings = "settings=" + first + ";" + second;
     Typed jmh =
         Typed.rvi(
@@ -187,7 +189,7 @@ final class PlainKeysTest {
             "allow=failureDetection");
 
     assertThat(run.config().settingsOf("ratis").given()).hasSize(2);
-    assertThat(run.deviations().ofTable())
+    assertThat(run.inputs().deviations().ofTable())
         .filteredOn(line -> line.contains("does not reach"))
         .singleElement()
         .asString()

@@ -89,7 +89,8 @@ final class StandardPlanTest {
 
     assertThat(outageCells(run.plan(), OutageEvent.ZOOKEEPER_QUORUM_LOST)).isEmpty();
     assertThat(outageCells(run.plan(), OutageEvent.CONTROLLER_KILL)).hasSize(5);
-    assertThat(run.notes()).anyMatch(note -> note.contains("does not stop an external ZooKeeper"));
+    assertThat(run.inputs().notes())
+        .anyMatch(note -> note.contains("does not stop an external ZooKeeper"));
   }
 
   @Test
@@ -134,7 +135,8 @@ final class StandardPlanTest {
     PlannedRun preset = run("preset=standard", work);
 
     assertThat(preset.plan().durability()).isNull();
-    assertThat(preset.notes()).anyMatch(note -> note.startsWith("durability skips power loss"));
+    assertThat(preset.inputs().notes())
+        .anyMatch(note -> note.startsWith("durability skips power loss"));
     assertThat(preset.needVolumes()).isEmpty();
     assertThat(run("preset=standard", "experiment=durability", work).needVolumes())
         .containsExactly("durability");

@@ -34,7 +34,7 @@ final class SwappedBackendTest {
 
     assertThat(cells(run))
         .containsOnly("isr-n3-m2-group-4096", "kafka-n3-m2-group-4096", "raft-n3-group-4096");
-    assertThat(run.notes()).noneMatch(note -> note.contains("differ"));
+    assertThat(run.inputs().notes()).noneMatch(note -> note.contains("differ"));
   }
 
   @ParameterizedTest
@@ -52,7 +52,7 @@ final class SwappedBackendTest {
 
   @Test
   void shouldStoreThatChangeOnlyIfKafkaCausedIt() {
-    assertThat(plan().deviations().settings())
+    assertThat(plan().inputs().deviations().settings())
         .extracting(Deviations.Unhonoured::key)
         .containsOnlyOnce("latencyInOneJvm");
     for (String property :
@@ -63,7 +63,7 @@ final class SwappedBackendTest {
             "latencyInOneJvm=false",
             "experiment=outage",
             "preset=standard")) {
-      assertThat(plan(property).deviations().settings())
+      assertThat(plan(property).inputs().deviations().settings())
           .as(property)
           .noneMatch(one -> one.reason().contains("separate processes"));
     }
@@ -75,7 +75,7 @@ final class SwappedBackendTest {
     PlannedRun run = plan(property);
 
     assertThat(cells(run)).isNotEmpty().noneMatch(cell -> cell.startsWith("kafka"));
-    assertThat(run.deviations().ofTable())
+    assertThat(run.inputs().deviations().ofTable())
         .contains("kafka is left out, because it can run no part of this plan")
         .anyMatch(line -> line.startsWith(reason) && line.contains(remedy));
   }
@@ -89,7 +89,7 @@ final class SwappedBackendTest {
         "storage.stall.max=2s | kafka cannot follow storage.stall.max=2s"
       })
   void shouldSayInWhatTheBackendsDiffer(String property, String note) {
-    assertThat(plan(property).deviations().ofTable()).anyMatch(one -> one.contains(note));
+    assertThat(plan(property).inputs().deviations().ofTable()).anyMatch(one -> one.contains(note));
   }
 
   @ParameterizedTest
@@ -110,13 +110,16 @@ final class SwappedBackendTest {
             "kafka-n3-m2-group-4096",
             "kafka-n3-m3-group-4096",
             "raft-n3-group-4096");
-    assertThat(run.notes()).noneMatch(note -> note.contains("only at"));
+    assertThat(run.inputs().notes()).noneMatch(note -> note.contains("only at"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"deployment", "distance", "detection"})
   void shouldSayWhichExperimentsMeasureOneMinIsr(String experiment) {
-    assertThat(plan("backend=isr", "experiment=" + experiment, "min.insync.replicas=2,3").notes())
+    assertThat(
+            plan("backend=isr", "experiment=" + experiment, "min.insync.replicas=2,3")
+                .inputs()
+                .notes())
         .anyMatch(note -> note.startsWith(experiment + " measures isr only at"));
   }
 

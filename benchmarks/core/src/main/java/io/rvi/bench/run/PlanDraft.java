@@ -392,14 +392,9 @@ public final class PlanDraft {
         .filter(one -> one.key().equals(RunKeys.REPLICAS.key()) && one.origin().isUsers())
         .filter(one -> one.kind() == Deviations.Kind.REDUCED)
         .forEach(one -> warnings.add(one.reason()));
+    Plan predicted = plan.withPredictions(Analyses.predictions(plan));
     return new PlannedRun(
-        config,
-        plan.withPredictions(Analyses.predictions(plan)),
-        ordered,
-        files,
-        notes,
-        warnings,
-        needVolumes);
+        new RunInputs(config, predicted, files, notes, warnings), ordered, needVolumes);
   }
 
   /**

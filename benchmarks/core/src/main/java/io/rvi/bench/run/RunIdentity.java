@@ -99,7 +99,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
       }
     }
     parts.add(
-        Part.hidden(Kind.BUILD, "the build of a backend", RunInputs.backends(run).toString()));
+        Part.hidden(Kind.BUILD, "the build of a backend", run.inputs().backends().toString()));
     addMachine("", Environment.ofMachine(run.config().work()), parts);
     Optional<Path> id = Linux.file("/etc/machine-id");
     parts.add(

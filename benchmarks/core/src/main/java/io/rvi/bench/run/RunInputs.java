@@ -1,5 +1,7 @@
 package io.rvi.bench.run;
 
+import io.rvi.bench.analysis.CellFilter;
+import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.bundle.BundleDirectory;
 import io.rvi.bench.bundle.BundleWriter;
 import io.rvi.bench.bundle.Deviations;
@@ -7,48 +9,115 @@ import io.rvi.bench.bundle.Environment;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.Deviation;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.lab.BackendPath;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.os.Digests;
 import io.rvi.bench.os.PrivateText;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.Plan;
 import io.rvi.bench.remote.Fleet;
 import io.rvi.spi.Capability;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
+import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import io.rvi.spi.server.Installation;
+import io.rvi.spi.server.ServerBackend;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes a run's configuration and environment to its bundle. */
-public final class RunInputs {
+/**
+ * What a bundle records of its command before anything is measured.
+ *
+ * @param files the contents of files for the bundle's {@code config/}, by file name
+ * @param notes what the plan leaves out, and why
+ * @param warnings the notes that the table repeats
+ */
+public record RunInputs(
+    RunConfig config,
+    Plan plan,
+    Map<String, String> files,
+    Set<String> notes,
+    List<String> warnings) {
 
-  private RunInputs() {}
+  /**
+   * Returns the installed programs of the run's backends, keyed by backend name. This may run a
+   * build to fetch them.
+   */
+  public Map<String, Installation> install() throws StartException {
+    Map<String, Installation> found = new TreeMap<>();
+    for (String name : CellFilter.cells(plan).map(Cell::backend).distinct().toList()) {
+      if (Lab.backend(name) instanceof ServerBackend backend) {
+        found.put(name, backend.install(config.settingsOf(name)));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Returns the conditions that apply to all figures but are not stored in the plan. The caller may
+   * add to the list.
+   */
+  public List<String> circumstances() {
+    List<String> all = new ArrayList<>(deviations().labels(cell -> true));
+    config.assignments().stream()
+        .filter(one -> one.key().equals(FsyncDelay.KEY.key()) && FsyncDelay.delays(one.text()))
+        .forEach(one -> all.add(Figures.simulatedDisk(one.text())));
+    return all;
+  }
+
+  /**
+   * Returns the settings that the run does not honour, and any changes to durability guarantees
+   * that are not visible in a cell's name.
+   */
+  public Deviations deviations() {
+    Set<Deviations.ChangedGuarantee> changes = new LinkedHashSet<>();
+    for (Cell cell : CellFilter.cells(plan).toList()) {
+      Settings settings =
+          config.settingsOf(cell.backend()).with(CommonSettings.FLUSH, cell.flushInEffect());
+      new TreeMap<>(Lab.backend(cell.backend()).durabilityChanges(settings))
+          .forEach(
+              (key, phrase) ->
+                  changes.add(
+                      new Deviations.ChangedGuarantee(
+                          cell.name(),
+                          cell.backend() + "." + key,
+                          cell.backend() + " with " + phrase)));
+    }
+    return new Deviations(
+        config.deviations().stream().map(Deviation::stored).toList(),
+        List.copyOf(changes),
+        warnings);
+  }
 
   /**
    * Writes the configuration and environment. {@code input} has the keys for the stored
    * configuration file, or is null if the user gave no file.
    */
-  public static void write(
+  public void write(
       BundleWriter writer,
-      PlannedRun run,
       @Nullable List<Assignment> input,
       ParitySheet parity,
       MachineSurvey machines,
       String version)
       throws IOException, StartException {
-    RunConfig config = run.config();
     config
         .settings()
         .forEach((name, own) -> PrivateText.addSettings(Lab.backend(name), own.given()));
@@ -56,15 +125,15 @@ public final class RunInputs {
       writer.add(BundleDirectory.CONFIG, StoredSettings.INPUT, StoredSettings.input(input));
     }
     writer.add(BundleDirectory.CONFIG, "resolved.json", StoredSettings.resolved(config));
-    for (Map.Entry<String, String> own : run.files().entrySet()) {
+    for (Map.Entry<String, String> own : files.entrySet()) {
       String name = own.getKey();
       writer.add(
           BundleDirectory.CONFIG,
           name,
           name.equals(RunFiles.COMMAND) ? own.getValue() : StoredSettings.inJson(own.getValue()));
     }
-    writer.add(BundleDirectory.CONFIG, "backends.json", Json.text(backends(run)));
-    Deviations deviations = run.deviations();
+    writer.add(BundleDirectory.CONFIG, "backends.json", Json.text(backends()));
+    Deviations deviations = deviations();
     if (!deviations.equals(Deviations.NONE)) {
       writer.add(BundleDirectory.CONFIG, Deviations.NAME, RunFiles.write(deviations));
     }
@@ -94,14 +163,14 @@ public final class RunInputs {
   }
 
   /** Returns each backend's declaration and the hashes of its files, as JSON. */
-  public static ObjectNode backends(PlannedRun run) throws IOException, StartException {
-    Map<String, Installation> installations = run.install();
+  ObjectNode backends() throws IOException, StartException {
+    Map<String, Installation> installations = install();
     ObjectNode root = Json.object().put("version", 1);
     ObjectNode backends = root.putObject("backends");
-    for (String name : run.config().grid().backends()) {
+    for (String name : config.grid().backends()) {
       LogBackend backend = Lab.backend(name);
       ObjectNode node = backends.putObject(name);
-      node.put("protocol", backend.protocol(run.config().settingsOf(name)).name());
+      node.put("protocol", backend.protocol(config.settingsOf(name)).name());
       backend.capabilities().stream()
           .map(Capability::name)
           .sorted()
@@ -116,7 +185,7 @@ public final class RunInputs {
         addHashes(installation.files(), node.putArray("files"));
       }
     }
-    run.notes().stream().map(Fleet::redact).forEach(root.putArray("notes")::add);
+    notes.stream().map(Fleet::redact).forEach(root.putArray("notes")::add);
     addHashes(BackendPath.entries(), root.putArray("backendPath"));
     return root;
   }
@@ -137,8 +206,8 @@ public final class RunInputs {
       return Digests.sha256(entry);
     }
     StringBuilder listing = new StringBuilder();
-    try (Stream<Path> files = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
-      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+    try (Stream<Path> all = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
+      for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
         listing
             .append(Digests.sha256(file))
             .append("  ")

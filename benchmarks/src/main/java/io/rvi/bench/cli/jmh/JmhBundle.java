@@ -16,7 +16,6 @@ import io.rvi.bench.report.RunReport;
 import io.rvi.bench.run.BundleSession;
 import io.rvi.bench.run.FleetRecord;
 import io.rvi.bench.run.MachineSurvey;
-import io.rvi.bench.run.PlannedRun;
 import io.rvi.bench.run.RunInputs;
 import io.rvi.bench.run.RunJudge;
 import io.rvi.bench.verify.RunVerdict;
@@ -40,7 +39,7 @@ final class JmhBundle {
 
   private static final String LOG = "jmh.log";
 
-  private final PlannedRun planned;
+  private final RunInputs inputs;
   private final List<String> conditions;
   private final @Nullable FleetRecord hosts;
   private final BundleSession session;
@@ -49,21 +48,20 @@ final class JmhBundle {
   /** Measures the machines in use, and writes the plan, the settings and the environment. */
   JmhBundle(JmhSettings settings, Testbed testbed, String version)
       throws IOException, StartException, InterruptedException {
-    planned = settings.stored();
+    inputs = settings.stored();
     conditions = settings.conditions();
-    RunConfig config = planned.config();
+    RunConfig config = inputs.config();
     Files.createDirectories(config.work());
     MachineSurvey machines = new MachineCheck(config, testbed).surveyForForks();
     hosts = machines.hosts();
-    session = BundleSession.open(config.output(), planned.plan());
+    session = BundleSession.open(config.output(), inputs.plan());
     writer = session.writer();
-    RunInputs.write(
-        writer, planned, settings.input().orElse(null), settings.parity(), machines, version);
+    inputs.write(writer, settings.input().orElse(null), settings.parity(), machines, version);
   }
 
   /** Returns the warnings that the bundle's table includes. */
   List<String> tableWarnings() {
-    return planned.deviations().ofTable();
+    return inputs.deviations().ofTable();
   }
 
   Path directory() {
@@ -114,11 +112,11 @@ final class JmhBundle {
    * report}.
    */
   RunVerdict close(Consumer<RunReport> report, Consumer<String> notes) throws IOException {
-    List<String> circumstances = planned.circumstances();
+    List<String> circumstances = inputs.circumstances();
     circumstances.addAll(conditions);
-    circumstances.addAll(RunConditions.of(planned.plan()));
+    circumstances.addAll(RunConditions.of(inputs.plan()));
     BundleSession.Closed closed =
-        session.close(run -> RunJudge.judge(run, planned.config(), hosts), circumstances);
+        session.close(run -> RunJudge.judge(run, inputs.config(), hosts), circumstances);
     report.accept(closed.report());
     session.index(notes);
     return closed.verdict();

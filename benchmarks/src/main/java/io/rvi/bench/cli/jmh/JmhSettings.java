@@ -20,9 +20,9 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.LoadSpec;
 import io.rvi.bench.plan.Plan;
-import io.rvi.bench.run.PlannedRun;
 import io.rvi.bench.run.Planner;
 import io.rvi.bench.run.RunConfigReader;
+import io.rvi.bench.run.RunInputs;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ParityItem;
@@ -215,7 +215,7 @@ final class JmhSettings {
    * Describes the command as a bundle stores it: as a run whose trials are JMH's forks. Each
    * combination has its own load, so the plan itself has no steps and no load.
    */
-  PlannedRun stored() {
+  RunInputs stored() {
     // Sort embedded cells first. A report takes the topology from the first cell with a given name,
     // and must not omit the ONE JVM label, which warns that the nodes shared a JVM.
     List<Plan.Extra> forks =
@@ -232,8 +232,7 @@ final class JmhSettings {
             .withDifferences(parity.differences());
     Map<String, String> files =
         Map.of(JmhPlan.FILE, RunFiles.write(asked), RunFiles.COMMAND, command() + "\n");
-    return new PlannedRun(
-        config, plan, List.of(), files, Set.of(), planned.tableWarnings(), Set.of());
+    return new RunInputs(config, plan, files, Set.of(), planned.tableWarnings());
   }
 
   private static Stream<Plan.Extra> forks(Cell cell, int count) {

@@ -16,7 +16,7 @@ import io.rvi.bench.jmh.JmhWarmUp;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.remote.HostSpec;
-import io.rvi.bench.run.PlannedRun;
+import io.rvi.bench.run.RunInputs;
 import io.rvi.bench.run.TimeRange;
 import java.io.IOException;
 import java.io.InputStream;
@@ -336,7 +336,7 @@ final class JmhSetupTest {
     JmhOptions options = options("Failover LatencyByReplicas -p event=CONTROLLER_KILL");
     JmhSettings settings = new JmhSettings(plan(options), null);
 
-    PlannedRun run = settings.stored();
+    RunInputs run = settings.stored();
 
     assertThat(settings.parity().differences()).isEmpty();
     assertThat(run.deviations().settings()).isEmpty();
@@ -400,7 +400,7 @@ final class JmhSetupTest {
     assertThat(options.configure(file, Map.of(), true)).hasSize(2);
     var unused = warnings(options);
 
-    PlannedRun run = new JmhSettings(plan(options), null).stored();
+    RunInputs run = new JmhSettings(plan(options), null).stored();
 
     assertThat(run.deviations().settings())
         .map(one -> one.key() + " " + one.kind())

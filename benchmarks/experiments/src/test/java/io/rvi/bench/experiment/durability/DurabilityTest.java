@@ -166,7 +166,7 @@ class DurabilityTest {
     assertThat(run.plan().steps().stream().map(step -> ((Step.DurabilityStep) step).event()))
         .hasSameElementsAs(
             Stream.of(DurabilityEvent.values()).filter(DurabilityEvent::takesPower).toList());
-    assertThat(run.notes())
+    assertThat(run.inputs().notes())
         .anyMatch(note -> note.startsWith("kafka skips unclean-election and truncation: "))
         .noneMatch(note -> note.startsWith("kafka skips flush="));
     assertThat(run.trials())
