@@ -88,8 +88,9 @@ final class PlanCommand implements Callable<Integer> {
       return ExitCode.FINE;
     }
     List<Trial> trials = run.trials();
-    terminal.print("This run takes " + run.range().explained());
-    printBaselineHint(run);
+    TimeRange range = run.agenda().range();
+    terminal.print("This run takes " + range.explained());
+    printBaselineHint(run, range.middle());
     printCitability(run);
     hosts.forEach(terminal::print);
     StringJoiner shares = new StringJoiner(", ");
@@ -125,16 +126,16 @@ final class PlanCommand implements Callable<Integer> {
   }
 
   /** Says what leaving out the baselines would save, if that is a quarter of the run or more. */
-  private void printBaselineHint(PlannedRun run) {
+  private void printBaselineHint(PlannedRun run, Duration whole) {
     String key = "latencyBaseline";
     if (run.config().assignments().stream()
         .anyMatch(one -> one.key().equals(key) && one.origin().isUsers())) {
       return;
     }
     TimeRange without =
-        PlanDraft.plan(options.read(context, List.of(key + "=false"), note -> {})).range();
-    Duration saved = run.range().middle().minus(without.middle());
-    if (saved.toMinutes() > 0 && saved.multipliedBy(4).compareTo(run.range().middle()) >= 0) {
+        PlanDraft.plan(options.read(context, List.of(key + "=false"), note -> {})).agenda().range();
+    Duration saved = whole.minus(without.middle());
+    if (saved.toMinutes() > 0 && saved.multipliedBy(4).compareTo(whole) >= 0) {
       context
           .terminal()
           .print("Without its baselines (-P " + key + "=false), it takes " + without.text() + ".");
@@ -170,6 +171,6 @@ final class PlanCommand implements Callable<Integer> {
   }
 
   static String duration(PlannedRun run) {
-    return run.range().text();
+    return run.agenda().range().text();
   }
 }

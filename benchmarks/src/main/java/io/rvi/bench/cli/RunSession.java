@@ -259,7 +259,7 @@ final class RunSession {
         findings =
             new TrialLoop(
                     runner, testbed.fleet(), progress, plan, journal, !ending.isInstallationCheck())
-                .run(trials);
+                .run(planned.agenda());
       } catch (UncheckedIOException e) {
         throw cannotWrite(writer, e);
       } finally {

@@ -5,6 +5,7 @@ import io.rvi.bench.finding.Findings;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.remote.Fleet;
 import io.rvi.bench.report.RunReport;
+import io.rvi.bench.run.Agenda;
 import io.rvi.bench.run.ResumeJournal;
 import io.rvi.bench.run.Trial;
 import io.rvi.bench.run.TrialRunner;
@@ -32,12 +33,13 @@ record TrialLoop(
    * Runs the remaining trials and returns the findings. The findings are incomplete if a host was
    * lost or the process is shutting down.
    */
-  Findings run(List<Trial> trials) throws InterruptedException {
-    progress.expect(trials.stream().map(Trial::likelyTime).toList());
+  Findings run(Agenda<Trial> agenda) throws InterruptedException {
+    List<Agenda.Item<Trial>> trials = agenda.executions();
+    progress.expect(trials.stream().map(Agenda.Item::weight).toList());
     for (int i = journal.finished().size(); i < trials.size(); i++) {
-      Trial trial = trials.get(i);
+      Trial trial = trials.get(i).trial();
       Findings before = runner.findings();
-      if (printsEarlyTable && i > 0 && startsSecondHalf(trials.get(i - 1), trial)) {
+      if (printsEarlyTable && i > 0 && startsSecondHalf(trials.get(i - 1).trial(), trial)) {
         new RunReport(new RunData(plan, before, journal.bundle()))
             .early(progress.width())
             .forEach(progress::say);

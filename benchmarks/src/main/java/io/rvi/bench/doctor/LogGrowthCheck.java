@@ -5,6 +5,7 @@ import io.rvi.bench.doctor.PreflightChecks.Grade;
 import io.rvi.bench.doctor.PreflightChecks.Result;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.render.Sentence;
+import io.rvi.bench.run.Agenda;
 import io.rvi.bench.run.IdleRetention;
 import io.rvi.bench.run.LogHeap;
 import io.rvi.bench.run.PlannedClusters;
@@ -26,11 +27,8 @@ import java.util.stream.Stream;
  * Warns if a load may exhaust the heap, the disk or a backend's quota, or end before retention
  * deletes anything. It warns instead of failing because the estimate is uncertain: batching and
  * warm-ups depend on the machine, and a rate sweep may stop early.
- *
- * @param nodeHeapBytes the heap of a node that has its own JVM
  */
-public record LogGrowthCheck(
-    List<PlannedClusters> clusters, long nodeHeapBytes, Remedies remedies) {
+public record LogGrowthCheck(Agenda<?> agenda, Remedies remedies) {
 
   /**
    * What a command's user can do instead of lowering the load.
@@ -44,8 +42,7 @@ public record LogGrowthCheck(
   /** Returns the check of a run's loads. */
   public static LogGrowthCheck of(PlannedRun run) {
     return new LogGrowthCheck(
-        PlannedClusters.of(run),
-        run.config().heapBytes(),
+        run.agenda(),
         new Remedies(
             "set topology=processes and latencyInOneJvm=false", "raise nodeHeap", "-P work"));
   }
@@ -75,7 +72,9 @@ public record LogGrowthCheck(
    */
   Optional<Result> heap(long ownHeapBytes) {
     return logs()
-        .filter(heap -> heap.bytes() > (heap.load().isEmbedded() ? ownHeapBytes : nodeHeapBytes))
+        .filter(
+            heap ->
+                heap.bytes() > (heap.load().isEmbedded() ? ownHeapBytes : agenda.nodeHeapBytes()))
         .max(Comparator.comparingDouble(LogHeap::bytes))
         .map(heap -> heap.warning(heap.load().isEmbedded() ? remedies.ownHeap : remedies.nodeHeap))
         .map(LogGrowthCheck::warning);
@@ -86,7 +85,8 @@ public record LogGrowthCheck(
    * fit.
    */
   Optional<Result> disk(ToLongFunction<Path> freeBytes) {
-    return clusters.stream()
+    return agenda
+        .clusters()
         .sorted(
             Comparator.comparingDouble((PlannedClusters one) -> diskNeeded(one.logs())).reversed())
         .flatMap(
@@ -159,7 +159,7 @@ public record LogGrowthCheck(
   }
 
   private Stream<LogHeap> logs() {
-    return clusters.stream().flatMap(one -> one.logs().stream());
+    return agenda.clusters().flatMap(one -> one.logs().stream());
   }
 
   private static double diskNeeded(List<LogHeap> together) {

@@ -11,13 +11,13 @@ import io.rvi.bench.plan.Layouts;
 import io.rvi.bench.plan.LoadSpec;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.plan.Step;
+import io.rvi.bench.plan.Workload;
 import io.rvi.bench.run.PlannedLoad.Phase;
 import io.rvi.bench.run.PlannedLoad.Unpaced;
 import io.rvi.bench.trial.Estimates;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -35,19 +35,25 @@ public record PlannedClusters(List<LogHeap> logs, Optional<Path> directory) {
     logs = List.copyOf(logs);
   }
 
-  /** Returns the clusters that a run puts under load. */
-  public static List<PlannedClusters> of(PlannedRun run) {
-    RunConfig config = run.config();
-    Optional<Path> directory =
-        config.topology().isRemote() ? Optional.empty() : Optional.of(config.work());
-    Function<PlannedLoad, LogHeap> log =
-        load ->
-            new LogHeap(load, Layouts.of(run.plan().loadSpec()), config.settingsOf(load.backend()));
-    return Stream.concat(
-            run.trials().stream().flatMap(trial -> loadsOf(run, trial)),
-            Experiments.collect(one -> one.loadsAtOwnRates(run.plan())).stream().map(List::of))
-        .map(loads -> new PlannedClusters(loads.stream().map(log).toList(), directory))
+  /** Returns the clusters that one of a run's trials puts under load. */
+  static List<PlannedClusters> of(PlannedRun run, Trial trial) {
+    return loadsOf(run, trial).map(loads -> under(loads, run)).toList();
+  }
+
+  static List<PlannedClusters> atOwnRates(PlannedRun run) {
+    return Experiments.collect(one -> one.loadsAtOwnRates(run.plan())).stream()
+        .map(load -> under(List.of(load), run))
         .toList();
+  }
+
+  private static PlannedClusters under(List<PlannedLoad> loads, PlannedRun run) {
+    RunConfig config = run.config();
+    Workload.Layout layout = Layouts.of(run.plan().loadSpec());
+    return new PlannedClusters(
+        loads.stream()
+            .map(load -> new LogHeap(load, layout, config.settingsOf(load.backend())))
+            .toList(),
+        config.topology().isRemote() ? Optional.empty() : Optional.of(config.work()));
   }
 
   /**

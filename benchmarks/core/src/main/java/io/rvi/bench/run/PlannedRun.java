@@ -21,9 +21,6 @@ import java.util.Set;
  */
 public record PlannedRun(RunInputs inputs, List<Trial> trials, Set<String> needVolumes) {
 
-  /** The seconds that it takes to build the class data sharing archive for the server JVMs. */
-  public static final double REHEARSAL_S = 15;
-
   public RunConfig config() {
     return inputs.config();
   }
@@ -61,9 +58,19 @@ public record PlannedRun(RunInputs inputs, List<Trial> trials, Set<String> needV
     return Trial.times(trials, this::warmUpShare);
   }
 
-  /** Returns how long the whole run takes, from fast cores to slow ones. */
-  public TimeRange range() {
-    return TimeRange.ofStarts(REHEARSAL_S).plus(Trial.range(trials, this::warmUpShare));
+  /** Returns the trials with the time and the space that they need. */
+  public Agenda<Trial> agenda() {
+    return new Agenda<>(
+        trials.stream().map(this::item).toList(),
+        PlannedClusters.atOwnRates(this),
+        /* sharesClasses= */ true,
+        config().heapBytes());
+  }
+
+  private Agenda.Item<Trial> item(Trial trial) {
+    TimeRange time = trial.task().range(trial.cells(), warmUpShare(trial));
+    return new Agenda.Item<>(
+        trial, 1, time, trial.task().likely(1), PlannedClusters.of(this, trial));
   }
 
   /**

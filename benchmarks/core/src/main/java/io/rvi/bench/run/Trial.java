@@ -63,18 +63,18 @@ public record Trial(
     return trials;
   }
 
-  /**
-   * Returns how long some trials take, from fast cores to slow ones.
-   *
-   * @param warmUpShare the share of a trial's warm-ups that lower JIT thresholds leave
-   */
-  public static TimeRange range(List<Trial> trials, ToDoubleFunction<Trial> warmUpShare) {
+  /** Returns how long some trials take if their warm-ups need only a share of the usual time. */
+  public static TimeRange range(List<Trial> trials, double warmUpShare) {
     return trials.stream()
-        .map(trial -> trial.task.range(trial.cells, warmUpShare.applyAsDouble(trial)))
+        .map(trial -> trial.task.range(trial.cells, warmUpShare))
         .reduce(TimeRange.ZERO, TimeRange::plus);
   }
 
-  /** Like {@link #range}, but returns the typical duration of each kind of trial. */
+  /**
+   * Returns the typical duration of each kind of trial.
+   *
+   * @param warmUpShare the share of a trial's warm-ups that lower JIT thresholds leave
+   */
   public static Map<String, Duration> times(
       List<Trial> trials, ToDoubleFunction<Trial> warmUpShare) {
     Map<String, Duration> times = new LinkedHashMap<>();
@@ -95,11 +95,6 @@ public record Trial(
         : cells.stream().map(Cell::name).collect(Collectors.joining(" and "))
             + " under "
             + experiment;
-  }
-
-  /** The trial's typical duration, by which it is weighted in the progress line. */
-  public Duration likelyTime() {
-    return task.likely(1);
   }
 
   /** Describes the trial's name, repetition and size, as {@code rvi plan} lists them. */

@@ -1,7 +1,7 @@
 package io.rvi.bench.plan;
 
 import io.rvi.bench.bundle.RunFiles;
-import io.rvi.bench.run.PlannedRun;
+import io.rvi.bench.run.Agenda;
 import io.rvi.bench.run.Planner;
 import io.rvi.bench.run.StepOrder;
 import java.time.Duration;
@@ -45,6 +45,6 @@ public final class Plans {
   /** Adds the expected times of a run's parts to that of its rehearsal. */
   public static Duration time(Map<String, Duration> parts) {
     long millis = parts.values().stream().mapToLong(Duration::toMillis).sum();
-    return Duration.ofSeconds(Math.round(millis / 1e3 + PlannedRun.REHEARSAL_S));
+    return Duration.ofSeconds(Math.round(millis / 1e3 + Agenda.REHEARSAL_S));
   }
 }

@@ -1,6 +1,5 @@
 package io.rvi.bench.cli.jmh;
 
-import io.rvi.bench.cli.jmh.PlannedCombination.ColdWarmUp;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.jmh.AppendLatency;
 import io.rvi.bench.jmh.AppendThroughput;
@@ -18,6 +17,7 @@ import io.rvi.bench.plan.Plan;
 import io.rvi.bench.plan.Repetitions;
 import io.rvi.bench.plan.Step;
 import io.rvi.bench.plan.Workload;
+import io.rvi.bench.run.Agenda;
 import io.rvi.bench.run.LogHeap;
 import io.rvi.bench.run.PlannedClusters;
 import io.rvi.bench.run.PlannedLoad;
@@ -63,6 +63,13 @@ final class CombinationPlanner {
   private static final String LENGTH_KEYS = "seconds or warmUpSeconds";
   private static final String OPEN_LOOP_KEYS = "ratePerSecond, " + LENGTH_KEYS;
 
+  /**
+   * A warm-up that ends before its cluster is steady.
+   *
+   * @param parameter the parameter that limits it
+   */
+  record ColdWarmUp(BenchmarkListEntry entry, String parameter, double seconds) {}
+
   private final JmhOptions options;
   private final BenchmarkListEntry entry;
   private final Combination combination;
@@ -77,7 +84,8 @@ final class CombinationPlanner {
     this.cell = combination.cells().get(0);
   }
 
-  PlannedCombination plan() {
+  /** Plans the forks of all benchmark modes, including warm-up forks. */
+  Agenda.Item<Combination> plan() {
     if (!Selection.isTrial(entry)) {
       return timedByJmh();
     }
@@ -86,12 +94,12 @@ final class CombinationPlanner {
           TimeRange.ofStarts(Estimates.start(cell, 1) + iterations() * EVENT_S), List.of());
     }
     if (is(FailuresTolerated.class)) {
-      return planned(Trial.range(Trial.of(crashes()), trial -> 1).times(iterations()), List.of());
+      return planned(Trial.range(Trial.of(crashes()), 1).times(iterations()), List.of());
     }
     return combination.isPaired() ? paired() : withBaselines();
   }
 
-  private PlannedCombination timedByJmh() {
+  private Agenda.Item<Combination> timedByJmh() {
     double warmUp = warmUpSeconds(cell, warmUpLimits());
     TimeValue each =
         options
@@ -115,14 +123,14 @@ final class CombinationPlanner {
     return Planner.plan(Plan.builder(combination.name()).loadSpec(faults.loadSpec()).cells(cells));
   }
 
-  private PlannedCombination paired() {
+  private Agenda.Item<Combination> paired() {
     List<Cell> cells = combination.cells();
     Plan plan =
         InterleavedPlan.of(
             cells, number("ratePerSecond"), number("warmUpSeconds"), number("seconds"), 1);
     List<Trial> trials = Trial.of(plan);
     return planned(
-        Trial.range(trials, trial -> LOWERED_WARM_UP_SHARE).times(iterations()),
+        Trial.range(trials, LOWERED_WARM_UP_SHARE).times(iterations()),
         trials.stream()
             .filter(trial -> trial.step() instanceof Step.LoadStep)
             .flatMap(
@@ -131,7 +139,7 @@ final class CombinationPlanner {
   }
 
   /** Plans a trial that measures one cluster between two runs of its baseline. */
-  private PlannedCombination withBaselines() {
+  private Agenda.Item<Combination> withBaselines() {
     WarmUpLimits limits = warmUpLimits();
     double warmUp = warmUpSeconds(cell, limits);
     double fixed = Estimates.seconds(limits.min());
@@ -159,20 +167,21 @@ final class CombinationPlanner {
     return new PlannedLoad(List.of(cell), List.of(), appends, isEmbedded(), keys);
   }
 
-  private PlannedCombination planned(TimeRange time, List<PlannedLoad> loads) {
+  private Agenda.Item<Combination> planned(TimeRange time, List<PlannedLoad> loads) {
     Collection<Mode> modes = options.getBenchModes();
     int runs = modes.contains(Mode.All) ? Mode.values().length - 1 : Math.max(1, modes.size());
     Path directory =
         Path.of(combination.params().getOrDefault("dataDir", dataDir())).toAbsolutePath();
-    return new PlannedCombination(
-        entry,
+    TimeRange each = TimeRange.ofStarts(FORK_S).plus(time);
+    return new Agenda.Item<>(
         combination,
         runs * (combination.forks() + options.getWarmupForkCount().orElse(0)),
-        TimeRange.ofStarts(FORK_S).plus(time),
-        new PlannedClusters(
-            loads.stream().map(this::log).toList(),
-            cell.topology().isRemote() ? Optional.empty() : Optional.of(directory)),
-        coldWarmUp());
+        each,
+        each.middle(),
+        List.of(
+            new PlannedClusters(
+                loads.stream().map(this::log).toList(),
+                cell.topology().isRemote() ? Optional.empty() : Optional.of(directory))));
   }
 
   /** A combination lists its directory only if the command compares several. */
@@ -187,7 +196,8 @@ final class CombinationPlanner {
         Settings.resolve(Lab.backend(load.backend()).settings(), load.cells().get(0).settings()));
   }
 
-  private Optional<ColdWarmUp> coldWarmUp() {
+  /** Returns the warm-up, if it is too short for one of the clusters. */
+  Optional<ColdWarmUp> coldWarmUp() {
     String parameter = warmUpParameter();
     if (!combination.params().containsKey(parameter) || number(parameter) == JmhWarmUp.AUTOMATIC) {
       return Optional.empty();
@@ -196,7 +206,7 @@ final class CombinationPlanner {
     WarmUpLimits automatic = JmhWarmUp.limits(JmhWarmUp.AUTOMATIC);
     return combination.cells().stream().allMatch(one -> seconds >= warmUpSeconds(one, automatic))
         ? Optional.empty()
-        : Optional.of(new ColdWarmUp(parameter, seconds));
+        : Optional.of(new ColdWarmUp(entry, parameter, seconds));
   }
 
   private String warmUpParameter() {

@@ -11,6 +11,7 @@ import io.rvi.bench.jmh.LatencyByReplicas;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.BackendSupport;
 import io.rvi.bench.plan.Cell;
+import io.rvi.bench.run.Agenda;
 import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class JmhPreview {
   /** Returns what {@code rvi plan} prints. */
   List<String> lines(boolean hasParity) throws IOException {
     List<String> lines = new ArrayList<>();
-    lines.add("This command takes " + planned.range().explained());
+    lines.add("This command takes " + planned.agenda().range().explained());
     if (!hasParity) {
       lines.add("It will end as DEGRADED, because the backends' settings differ.");
     } else if (obstacles.isEmpty()) {
@@ -76,7 +77,7 @@ final class JmhPreview {
       lines.add(citable.text());
     }
     lines.add("");
-    planned.parts().forEach(part -> lines.add(describe(part)));
+    planned.agenda().items().forEach(item -> lines.add(describe(item)));
     return lines;
   }
 
@@ -88,14 +89,14 @@ final class JmhPreview {
           "No benchmark is named, so LatencyByReplicas runs. To count the failures tolerated, use:");
       lines.add("  " + typed.program() + " FailuresTolerated -p replicas=1,2,3,5 -f 1");
     }
-    lines.add("Expected duration: " + planned.range().explained());
+    lines.add("Expected duration: " + planned.agenda().range().explained());
     List<String> shorter = shorterLoads();
     lines.addAll(shorter.isEmpty() ? firstLook() : shorter);
     return lines;
   }
 
   private List<String> firstLook() throws IOException {
-    return QuickerCommand.than(typed, planned.range())
+    return QuickerCommand.than(typed, planned.agenda().range())
         .map(
             quicker ->
                 List.of(
@@ -150,20 +151,25 @@ final class JmhPreview {
     return SampleSize.carries(0.99, perFork * Math.max(one.forks(), CitingRule.MEASUREMENTS_MIN));
   }
 
-  private static String describe(PlannedCombination part) {
-    return Figures.count(part.forks(), "fork", "forks")
-        + (" of " + part.combination().name() + ": ")
-        + part.cells().stream().map(Cell::name).collect(Collectors.joining(", "));
+  private static String describe(Agenda.Item<Combination> item) {
+    return Figures.count(item.count(), "fork", "forks")
+        + (" of " + item.trial().name() + ": ")
+        + item.trial().cells().stream().map(Cell::name).collect(Collectors.joining(", "));
   }
 
   private void checkForks() {
     int needed =
         planned.selection().entries().stream().mapToInt(this::forksNeeded).max().orElseThrow();
-    if (planned.parts().stream()
-        .anyMatch(part -> part.combination().forks() < forksNeeded(part.entry()))) {
+    if (planned.selection().entries().stream().anyMatch(this::lacksForks)) {
       obstacles.add("it has fewer than " + needed + " forks");
       remedies.add(ArgumentEdit.ofOptions("f", "-f", Integer.toString(needed)));
     }
+  }
+
+  private boolean lacksForks(BenchmarkListEntry entry) {
+    return combinations.stream()
+        .anyMatch(
+            one -> one.benchmark().equals(entry.getUsername()) && one.forks() < forksNeeded(entry));
   }
 
   /** Each iteration of {@link Failover} is a measurement. Elsewhere, only a fork is. */

@@ -2,6 +2,7 @@ package io.rvi.bench.cli.jmh;
 
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.jmh.StandIns;
+import io.rvi.bench.run.Agenda;
 import io.rvi.bench.terminal.RunProgress;
 import io.rvi.bench.terminal.Terminal;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ final class JmhProgress implements AutoCloseable {
   private final StandIns standIns;
 
   /** One entry for each fork. Those in [0, begun) are in the order in which JMH started them. */
-  private final List<PlannedCombination> forks = new ArrayList<>();
+  private final List<Agenda.Item<Combination>> forks;
 
   private int begun;
 
@@ -28,7 +29,7 @@ final class JmhProgress implements AutoCloseable {
     this.replacesLog = replacesLog;
     combinations = planned.combinations();
     standIns = SharedResults.of(planned.options()).standIns();
-    planned.parts().forEach(part -> forks.addAll(Collections.nCopies(part.forks(), part)));
+    forks = new ArrayList<>(planned.agenda().executions());
     progress = replacesLog ? new RunProgress(terminal) : RunProgress.besideLog(terminal);
     if (planned.options().isSilent()) {
       progress.silence();
@@ -38,7 +39,7 @@ final class JmhProgress implements AutoCloseable {
   /** Records the start of a fork, which ends the one before it. */
   void forkBegan(BenchmarkParams fork) {
     for (int i = begun; i < forks.size(); i++) {
-      Combination one = forks.get(i).combination();
+      Combination one = forks.get(i).trial();
       if (one.benchmark().equals(fork.getBenchmark())
           && one.params().entrySet().stream()
               .allMatch(param -> param.getValue().equals(fork.getParam(param.getKey())))) {
@@ -53,7 +54,7 @@ final class JmhProgress implements AutoCloseable {
     if (replacesLog) {
       progress.say("Fork " + begun + " of " + forks.size() + ": " + name);
     }
-    progress.expect(forks.stream().map(part -> part.eachFork().middle()).toList());
+    progress.expect(forks.stream().map(Agenda.Item::weight).toList());
     progress.began(name, "running a fork", begun, forks.size());
   }
 

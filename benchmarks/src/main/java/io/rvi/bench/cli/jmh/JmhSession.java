@@ -192,7 +192,8 @@ final class JmhSession {
 
   private Collection<RunResult> measure(FinishedForks forks)
       throws RunnerException, StartException, InterruptedException {
-    try (Lab lab = planned.sharesClasses() ? Lab.open(planned.work(), Testbed.LOCAL) : null) {
+    try (Lab lab =
+        planned.agenda().sharesClasses() ? Lab.open(planned.work(), Testbed.LOCAL) : null) {
       if (lab != null) {
         shareClasses(lab);
       }

@@ -1,6 +1,6 @@
 package io.rvi.bench.cli.jmh;
 
-import io.rvi.bench.cli.jmh.PlannedCombination.ColdWarmUp;
+import io.rvi.bench.cli.jmh.CombinationPlanner.ColdWarmUp;
 import io.rvi.bench.jmh.Failover;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,9 +16,8 @@ final class OptionAdvice {
     Set<String> warnings = new LinkedHashSet<>();
     for (BenchmarkListEntry entry : planned.selection().entries()) {
       boolean isTrial = Selection.isTrial(entry);
-      planned.parts().stream()
-          .filter(part -> part.entry().equals(entry))
-          .flatMap(part -> part.coldWarmUp().stream())
+      planned.coldWarmUps().stream()
+          .filter(cold -> cold.entry().equals(entry))
           .forEach(cold -> warnings.add(coldJvms(options, cold, isTrial)));
       if (isTrial
           && options.getWarmupIterations().orElse(0) > 0

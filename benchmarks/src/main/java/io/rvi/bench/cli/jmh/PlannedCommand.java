@@ -1,13 +1,14 @@
 package io.rvi.bench.cli.jmh;
 
+import io.rvi.bench.cli.jmh.CombinationPlanner.ColdWarmUp;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.jmh.BenchmarkSkips;
 import io.rvi.bench.jmh.FailuresTolerated;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.Cell;
-import io.rvi.bench.run.PlannedRun;
+import io.rvi.bench.run.Agenda;
 import io.rvi.bench.run.Skip;
-import io.rvi.bench.run.TimeRange;
 import io.rvi.bench.run.UnequalSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,17 +21,17 @@ import java.util.stream.Stream;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /**
- * A JMH command whose arguments have been checked and resolved. The checks of its loads, its
- * estimate, its progress line and its bundle all read this one plan.
+ * A JMH command whose arguments have been checked and resolved into an agenda.
  *
- * @param parts the combinations of which at least one cell can be measured
+ * @param agenda the forks of the combinations of which at least one cell can be measured
  * @param skips the distinct reasons for which cells are left out
  * @param skipsForks whether JMH must be kept from starting some combinations, which have no cell
  */
 record PlannedCommand(
     JmhOptions options,
     Selection selection,
-    List<PlannedCombination> parts,
+    Agenda<Combination> agenda,
+    List<ColdWarmUp> coldWarmUps,
     List<Skip> skips,
     boolean skipsForks) {
 
@@ -42,7 +43,8 @@ record PlannedCommand(
 
   /** Plans a command. Only {@link Preflight} knows that its options are fit for that. */
   static PlannedCommand of(JmhOptions options, Selection selection) {
-    List<PlannedCombination> parts = new ArrayList<>();
+    List<Agenda.Item<Combination>> items = new ArrayList<>();
+    List<ColdWarmUp> cold = new ArrayList<>();
     Set<Skip> skips = new LinkedHashSet<>();
     int asked = 0;
     for (BenchmarkListEntry entry : selection.entries()) {
@@ -52,50 +54,49 @@ record PlannedCommand(
             .forEach(
                 cell -> BenchmarkSkips.of(one.name(), one.params(), cell).ifPresent(skips::add));
       }
-      Combinations.of(options, entry)
-          .forEach(one -> parts.add(new CombinationPlanner(options, entry, one).plan()));
+      for (Combination one : Combinations.of(options, entry)) {
+        CombinationPlanner planner = new CombinationPlanner(options, entry, one);
+        items.add(planner.plan());
+        planner.coldWarmUp().ifPresent(cold::add);
+      }
     }
+    // A JVM that -jvm names could not use an archive.
+    boolean sharesClasses =
+        !options.getJvm().hasValue()
+            && items.stream().mapToInt(item -> nodesForArchive(item.trial())).sum()
+                >= NODES_FOR_ARCHIVE;
+    long nodeHeapBytes = (long) JvmSpec.DEFAULT.heapMiB() << 20;
     return new PlannedCommand(
-        options, selection, List.copyOf(parts), List.copyOf(skips), parts.size() < asked);
+        options,
+        selection,
+        new Agenda<>(List.copyOf(items), List.of(), sharesClasses, nodeHeapBytes),
+        List.copyOf(cold),
+        List.copyOf(skips),
+        items.size() < asked);
+  }
+
+  /** An archive helps only the two benchmarks that start many servers in each fork. */
+  private static int nodesForArchive(Combination one) {
+    if (!one.isPaired() && !one.name().equals(FailuresTolerated.class.getSimpleName())) {
+      return 0;
+    }
+    return one.cells().stream()
+        .filter(cell -> cell.topology() == Topology.PROCESSES && !cell.has(Cell.Trait.EXTERNAL))
+        .mapToInt(cell -> one.forks() * cell.replicas())
+        .sum();
   }
 
   List<Combination> combinations() {
-    return parts.stream().map(PlannedCombination::combination).toList();
+    return agenda.items().stream().map(Agenda.Item::trial).toList();
   }
 
   List<Cell> cells() {
-    return parts.stream().flatMap(part -> part.cells().stream()).toList();
-  }
-
-  /** Returns how long the whole command takes, from fast cores to slow ones. */
-  TimeRange range() {
-    return parts.stream()
-        .map(part -> part.eachFork().times(part.forks()))
-        .reduce(TimeRange.ofStarts(sharesClasses() ? PlannedRun.REHEARSAL_S : 0), TimeRange::plus);
-  }
-
-  /**
-   * Whether to build a class data sharing archive for the servers before the benchmarks run. The
-   * archive helps the two benchmarks that start many servers in each fork. A JVM that {@code -jvm}
-   * names could not use it.
-   */
-  boolean sharesClasses() {
-    int nodes = 0;
-    for (PlannedCombination part : parts) {
-      if (part.is(FailuresTolerated.class) || part.combination().isPaired()) {
-        for (Cell cell : part.cells()) {
-          if (cell.topology() == Topology.PROCESSES && !cell.has(Cell.Trait.EXTERNAL)) {
-            nodes += part.combination().forks() * cell.replicas();
-          }
-        }
-      }
-    }
-    return nodes >= NODES_FOR_ARCHIVE && !options.getJvm().hasValue();
+    return combinations().stream().flatMap(one -> one.cells().stream()).toList();
   }
 
   /** Whether any warm-up is too short. If so, the command's latencies and rates cannot be cited. */
   boolean measuresColdJvms() {
-    return parts.stream().anyMatch(part -> part.coldWarmUp().isPresent());
+    return !coldWarmUps.isEmpty();
   }
 
   /** Returns the warnings that the table repeats: what it leaves out, or compares unequally. */

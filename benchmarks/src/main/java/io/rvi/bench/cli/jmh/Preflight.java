@@ -11,14 +11,12 @@ import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.jmh.ClusterParams;
 import io.rvi.bench.jmh.ForkCells;
-import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.os.LabException;
 import io.rvi.bench.plan.BackendSupport;
 import io.rvi.bench.remote.Fleet;
 import io.rvi.bench.remote.HostSpec;
 import io.rvi.bench.run.HostRoles;
-import io.rvi.bench.run.PlannedClusters;
 import io.rvi.bench.run.Skip;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
@@ -90,7 +88,7 @@ final class Preflight {
   }
 
   private void checkPlan(PlannedCommand planned) {
-    if (planned.parts().isEmpty()) {
+    if (planned.combinations().isEmpty()) {
       Skip.errors(planned.skips()).forEach(problems::add);
     }
     if (FsyncDelay.delays(options.fsyncDelay())) {
@@ -102,9 +100,7 @@ final class Preflight {
     }
     problems.throwIfAny();
     warnings.addAll(planned.tableWarnings());
-    List<PlannedClusters> clusters =
-        planned.parts().stream().map(PlannedCombination::clusters).toList();
-    new LogGrowthCheck(clusters, (long) JvmSpec.DEFAULT.heapMiB() << 20, REMEDIES)
+    new LogGrowthCheck(planned.agenda(), REMEDIES)
         .results()
         .forEach(poor -> warnings.add(poor.text()));
   }

@@ -48,7 +48,8 @@ record TypedCommand(String program, List<String> arguments, Map<String, String> 
     try {
       JmhOptions options = new JmhOptions(forJmh);
       options.configure(file, environment, true);
-      return Optional.of(Preflight.plan(options, new Selection(options), warning -> {}).range());
+      return Optional.of(
+          Preflight.plan(options, new Selection(options), warning -> {}).agenda().range());
     } catch (CommandLineOptionException | ConfigException refused) {
       return Optional.empty();
     }

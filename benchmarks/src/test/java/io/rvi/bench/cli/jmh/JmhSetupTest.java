@@ -98,7 +98,7 @@ final class JmhSetupTest {
   void shouldArchiveClassesOnlyForManyServerStarts(String line, boolean shares) throws Exception {
     JmhOptions options = options(line);
 
-    assertThat(plan(options).sharesClasses()).isEqualTo(shares);
+    assertThat(plan(options).agenda().sharesClasses()).isEqualTo(shares);
   }
 
   @Test
@@ -271,7 +271,7 @@ final class JmhSetupTest {
   })
   void shouldShortenOnlyALongCommand(String line, @Nullable String quicker) throws Exception {
     JmhOptions options = options(line);
-    TimeRange expected = plan(options).range();
+    TimeRange expected = plan(options).agenda().range();
 
     assertThat(
             QuickerCommand.than(
@@ -360,8 +360,9 @@ final class JmhSetupTest {
   void shouldCheckTheDiskThatHoldsTheData() throws Exception {
     Path data = temp.resolve("data");
 
-    assertThat(plan(options("OpenLoopLatency -p dataDir=" + data)).parts())
-        .allMatch(part -> part.clusters().directory().equals(Optional.of(data)));
+    assertThat(plan(options("OpenLoopLatency -p dataDir=" + data)).agenda().clusters())
+        .isNotEmpty()
+        .allMatch(clusters -> clusters.directory().equals(Optional.of(data)));
   }
 
   @ParameterizedTest
@@ -409,7 +410,7 @@ final class JmhSetupTest {
 
   private static Duration expected(String line) throws Exception {
     JmhOptions options = options(line);
-    return plan(options).range().middle();
+    return plan(options).agenda().range().middle();
   }
 
   private static List<String> differences(String line) throws Exception {
