@@ -71,6 +71,29 @@ public record RunConfig(
     }
   }
 
+  /** Returns a copy with the same clusters, for a command that has its own directories and keys. */
+  public RunConfig recordedAs(
+      Path output, Path work, List<Assignment> assignments, List<Deviation> deviations) {
+    return new RunConfig(
+        preset,
+        grid,
+        allowed,
+        clusterSizes,
+        flushes,
+        topology,
+        zookeeper,
+        heapBytes,
+        optimizingCompiler,
+        faults,
+        repetitions,
+        seed,
+        settings,
+        output,
+        work,
+        assignments,
+        deviations);
+  }
+
   /** The settings of one backend, without the cell's flush class. */
   public Settings settingsOf(String backend) {
     Settings found = settings.get(backend);

@@ -270,20 +270,7 @@ final class JmhSettings {
             one ->
                 one.key().equals("backendPath") || (hasOneSetting && isBackends(one.key(), first)))
         .forEach(assignments::add);
-    return new RunConfig(
-        first.preset(),
-        first.grid(),
-        first.allowed(),
-        first.clusterSizes(),
-        first.flushes(),
-        first.topology(),
-        first.zookeeper(),
-        first.heapBytes(),
-        first.optimizingCompiler(),
-        first.faults(),
-        first.repetitions(),
-        first.seed(),
-        first.settings(),
+    return first.recordedAs(
         options.output(),
         planned.work(),
         assignments,
