@@ -43,7 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -227,20 +226,13 @@ public final class RunConfigReader {
     // Of the user's own counts, the plan skips only the cells that cannot reach their min ISR.
     boolean isUsers = layers.isUsers(RunKeys.REPLICAS);
     int minInSync = isUsers ? 0 : layers.usersMinInSync(layers.value(RunKeys.BACKEND));
-    List<Integer> fitting = replicas.stream().filter(n -> n >= minInSync && n <= hosts).toList();
-    if (!fitting.isEmpty() && !fitting.equals(replicas)) {
+    Optional<FewerReplicas> fewer =
+        FewerReplicas.of(replicas, minInSync, hosts, isUsers ? "the" : "the preset's");
+    if (fewer.isPresent()) {
       String key = RunKeys.REPLICAS.key();
-      StringJoiner reason =
-          new StringJoiner("; those ", (isUsers ? "the" : "the preset's") + " replica counts ", "");
-      if (Collections.min(replicas) < minInSync) {
-        reason.add("below " + minInSync + " are left out: they cannot reach your min ISR");
-      }
-      if (Collections.max(replicas) > hosts) {
-        reason.add("above " + hosts + " are left out: each replica needs a host");
-      }
       deviations.add(
-          new Deviation(key, layers.origin(key), Deviations.Kind.REDUCED, reason.toString()));
-      replicas = fitting;
+          new Deviation(key, layers.origin(key), Deviations.Kind.REDUCED, fewer.get().reason()));
+      replicas = fewer.get().kept();
     }
 
     List<String> backends = backends(layers, deviations);

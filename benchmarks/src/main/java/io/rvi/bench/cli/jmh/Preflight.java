@@ -16,6 +16,7 @@ import io.rvi.bench.os.LabException;
 import io.rvi.bench.plan.BackendSupport;
 import io.rvi.bench.remote.Fleet;
 import io.rvi.bench.remote.HostSpec;
+import io.rvi.bench.run.FewerReplicas;
 import io.rvi.bench.run.HostRoles;
 import io.rvi.bench.run.Skip;
 import io.rvi.spi.CommonSettings;
@@ -32,6 +33,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -286,12 +288,11 @@ final class Preflight {
   }
 
   private void skipCountsAbove(int hosts) {
-    List<String> fitting =
-        values("replicas").stream().filter(count -> Integer.parseInt(count) <= hosts).toList();
-    if (!fitting.isEmpty() && largest("replicas") > hosts) {
-      options.narrow("replicas", fitting);
-      options.warnInTable(
-          "the replica counts above " + hosts + " are left out: each replica needs a host");
+    List<Integer> counts = values("replicas").stream().map(Integer::valueOf).toList();
+    Optional<FewerReplicas> fewer = FewerReplicas.of(counts, 0, hosts, "the");
+    if (fewer.isPresent()) {
+      options.narrow("replicas", fewer.get().kept().stream().map(String::valueOf).toList());
+      options.warnInTable(fewer.get().reason());
     }
   }
 

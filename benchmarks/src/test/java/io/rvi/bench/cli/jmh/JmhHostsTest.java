@@ -7,6 +7,7 @@ import io.rvi.bench.remote.HostSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,5 +35,18 @@ final class JmhHostsTest {
     assertThat(HostSpec.read(Path.of(file)))
         .extracting(HostSpec::destination)
         .containsExactly(hosts.split(""));
+  }
+
+  @Test
+  void shouldLeaveOutTheReplicaCountsThatLackHosts() throws Exception {
+    String line = "AppendLatency -p topology=hosts -p hosts=a,b,c -p replicas=3,5,1";
+    JmhOptions options = new JmhOptions(List.of(line.split(" ", -1)));
+    var unused = options.configure(null, Map.of(), true);
+
+    PlannedCommand planned = Preflight.plan(options, new Selection(options), warning -> {});
+
+    assertThat(options.getParameter("replicas").get()).containsExactly("3", "1");
+    assertThat(planned.tableWarnings())
+        .contains("the replica counts above 3 are left out: each replica needs a host");
   }
 }
