@@ -36,7 +36,7 @@ class BaselineTest {
   }
 
   @ParameterizedTest
-  @MethodSource("floors")
+  @MethodSource("baselines")
   void shouldCarryEachOperationThroughAndLeaveNothingBehind(BaselineSpec spec) throws Exception {
     // when
     try (LocalHost local = new LocalHost();

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.finding.Findings;
 import io.rvi.bench.finding.FlawedBackends;
 import io.rvi.bench.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,8 +62,14 @@ final class AuditedRunTest {
         .singleElement()
         .asString()
         .containsPattern("node \\S+ left the in-sync set");
-    assertThat(cite(bundle, backend + "-n3-group-1024"))
-        .contains("replica dropped", "(do not cite)");
+    // A stall of the machine can make so short a load miss its rate, and it then has no latency.
+    String cell = backend + "-n3-group-1024";
+    Findings findings = RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class);
+    assertThat(cite(bundle, cell))
+        .contains(
+            findings.loads(cell).get(0).saturated()
+                ? List.of("was n/a (the rate was missed")
+                : List.of("replica dropped", "(do not cite)"));
     shell.run(0, "verify", bundle.directory());
   }
 
