@@ -25,13 +25,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.ServiceLoader;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A small but complete run on the in-memory backend. */
-@Tag("harness")
 final class RunCommandTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();

@@ -71,12 +71,11 @@ final class BriefRunTest {
 
   @Test
   void shouldMeasureEachRecordSizeAndCompareBackendsOnlyAtTheSameSize() throws Exception {
-    String output =
-        rvi.run(
-            0,
-            BRIEF
-                + " -P backend=boastful,memory -P boastful.memory.replication=in-sync"
-                + " -P replicas=3 -P recordBytes=100B,4KiB -P warmupMax=0ms -P lossRecords=0");
+    rvi.run(
+        0,
+        BRIEF
+            + " -P backend=boastful,memory -P boastful.memory.replication=in-sync"
+            + " -P replicas=3 -P recordBytes=100B,4KiB -P warmupMax=0ms -P lossRecords=0");
 
     Bundle bundle = verified();
     assertThat(counts(bundle, "memory")).containsExactly(1, 1);
@@ -87,7 +86,9 @@ final class BriefRunTest {
             "ratio/memory-n3-group-100/p50.against-boastful.within-run",
             "ratio/memory-n3-group-4096/p50.against-boastful.within-run",
             "ratio/memory-n3-group-4096/p50.against-baseline.within-run");
-    assertThat(output).containsPattern("min ISR 1, 4096 B +memory, 100 B +memory, 4096 B");
+    // The terminal wraps the headings if overloaded CPUs widen the cells, and Markdown does not.
+    assertThat(rvi.run(0, "cite latest"))
+        .containsPattern("min ISR 1, 4096 B [ |]+memory, 100 B [ |]+memory, 4096 B");
   }
 
   @Test

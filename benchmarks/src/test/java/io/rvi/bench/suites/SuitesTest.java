@@ -116,7 +116,7 @@ final class SuitesTest {
     assertThat(suitesOfClass("RaftContractTest")).containsExactly(Suite.VERIFY);
     assertThat(suitesOfClass("LogCloseTest")).containsExactly("gate");
     assertThat(suitesOfClass("RaftFaultsTest")).containsExactly("faults");
-    assertThat(suitesOfClass("RunCommandTest")).containsOnly(Suite.VERIFY, "harness");
+    assertThat(suitesOfClass("RefusedLoadTest")).containsOnly("gate", "harness");
     assertThat(suitesOfClass("ProcessesKafkaContractTest")).containsOnly("reference", "nightly");
     assertThat(suitesOfClass("PackageOrderTest")).containsExactly(Suite.VERIFY);
   }
