@@ -5,7 +5,7 @@
 experiment: latency
 replicas: 3
 flush: none                       # the claims are about links alone, so no design waits for a disk
-linkDelay: lognormal(10ms, 0.6)   # each way
+roundTrip: lognormal(20ms, 0.6)
 ratePerSecond: 8                  # below 0.2 appends a mean round trip
 duration: 380s                    # 3,040 appends: a p99 takes 2,990
 saturation: 0ms

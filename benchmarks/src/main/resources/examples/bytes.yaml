@@ -8,6 +8,6 @@ experiment: latency
 replicas: 4, 5
 flush: group
 # The proxies that delay the links also count their bytes. This is a round trip of 0.1 ms.
-linkDelay: 50us
+roundTrip: 100us
 duration: 3s
 highRatePerSecond: 0

@@ -9,6 +9,6 @@ replicas: 1, 3
 flushReplicas: 1, 3
 min.insync.replicas: 1
 # Each way. A round trip of 1 ms is long for one data centre; try 50us for a short one.
-linkDelay: 500us
+roundTrip: 1ms
 duration: 4s
 highRatePerSecond: 0

@@ -55,7 +55,7 @@ final class ComparisonText {
    */
   private static final Pattern MAIN_CONDITION =
       Pattern.compile(
-          "ratePerSecond|outageRatePerSecond|failureDetection|linkDelay|topology|warmupMax"
+          "ratePerSecond|outageRatePerSecond|failureDetection|roundTrip|topology|warmupMax"
               + "|optimizingCompiler|compileThresholdPercent"
               + "|machine/processor.*|(backendPath|disk|plan)/.*");
 

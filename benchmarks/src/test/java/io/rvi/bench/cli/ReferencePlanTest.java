@@ -91,7 +91,7 @@ final class ReferencePlanTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "experiment=latency | linkDelay=1ms | etcd skips latency with linkDelay",
+        "experiment=latency | roundTrip=2ms | etcd skips latency with roundTrip",
         "experiment=outage | outageEvents=leader-isolated | etcd skips leader-isolated",
         "experiment=outage | outageEvents=zookeeper-quorum-lost | etcd skips zookeeper-quorum-lost",
         "experiment=slow | slowPause=0ms | etcd skips delayed and cut links",
@@ -110,7 +110,7 @@ final class ReferencePlanTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "experiment=latency | linkDelay=1ms | etcd skips latency with linkDelay",
+        "experiment=latency | roundTrip=2ms | etcd skips latency with roundTrip",
         "experiment=outage | outageEvents=leader-isolated | etcd skips leader-isolated",
         "experiment=outage | outageEvents=zookeeper-quorum-lost | etcd skips zookeeper-quorum-lost",
         "experiment=slow | slowPause=0ms | etcd skips delayed and cut links",

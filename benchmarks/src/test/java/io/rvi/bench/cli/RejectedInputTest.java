@@ -114,7 +114,7 @@ final class RejectedInputTest {
     assertThat(error(write(aliases.toString()))).contains("aliases expand to more than 1 MiB");
     assertThat(error(write("seed: " + "[".repeat(50_000)))).contains("nested too deeply", "32");
     assertThat(error("/dev/zero")).contains("limit of 1 MiB");
-    for (String key : List.of("seed", "backend", "linkDelay", "faults")) {
+    for (String key : List.of("seed", "backend", "roundTrip", "linkDelay", "faults")) {
       assertThat(error(write(key + ": " + "7".repeat(900_000)))).contains(key);
     }
   }

@@ -1,5 +1,9 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.config.Problems;
+import io.rvi.bench.config.Origin;
+import io.rvi.bench.config.Input;
+import io.rvi.bench.config.CellKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.docs.Page;
@@ -164,7 +168,12 @@ final class ReleasedManualTest {
   private Map<String, String> lookUpKeys() throws IOException {
     Set<String> today = keys(Page.ROOT);
     return keys(root).stream()
-        .collect(Collectors.toMap(key -> "key " + key, key -> today.contains(key) ? "" : "gone"));
+        .collect(Collectors.toMap(key -> "key " + key, key -> today.contains(readAs(key)) ? "" : "gone"));
+  }
+
+  private static String readAs(String key) {
+    Input given = new Input(key, "0ms", new Origin(Origin.Kind.COMMAND_LINE, "-P"));
+    return CellKeys.asRoundTrip(given, new Problems()).key();
   }
 
   private static Set<String> keys(Path checkout) throws IOException {

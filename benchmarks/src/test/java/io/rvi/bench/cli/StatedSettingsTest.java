@@ -63,6 +63,7 @@ final class StatedSettingsTest {
           "flushReplicas=3",
           "experiment=latency,tolerance",
           "repetitions=3",
+          "p99=15ms",
           "latencyReplicas=3",
           "latencyRepetitions=6",
           "highRatePerSecond=900",
@@ -181,10 +182,10 @@ final class StatedSettingsTest {
   @Test
   void shouldNotClaimThatLinksWereDelayedForEveryRow() throws IOException {
     ReportData run = StoredReport.summary(Bundle.open(Checkout.bundle(DESIGNS)));
-    RunConfig config = read(List.of("linkDelay=2ms"));
+    RunConfig config = read(List.of("roundTrip=4ms"));
 
     assertThat(table(run, config, config.assignments()))
-        .contains("links delayed by 2ms each way for latencies and zones");
+        .contains("a simulated round trip of 4ms for latencies and zones");
   }
 
   private static Assignment changed(Assignment key) {

@@ -47,11 +47,11 @@ final class ReferencePagesTest {
   private static final String KEY_GROUPS =
       """
       Main keys
-      preset backend replicas flush isr.min.insync.replicas recordBytes ratePerSecond experiment
-      repetitions work
+      preset backend replicas flush isr.min.insync.replicas recordBytes ratePerSecond roundTrip
+      fsyncDelay p99 experiment repetitions work
 
       The run
-      backendPath allow flushReplicas minInSync fsyncDelay seed output
+      backendPath allow flushReplicas minInSync seed output
 
       Load and warm-up
       partitions producers consumers workload duration warmup warmupMax
@@ -66,7 +66,7 @@ final class ReferencePagesTest {
 
       Latency and throughput
       latencyReplicas latencyRepetitions latencyRounds latencyBaseline latencyInOneJvm
-      highRatePerSecond arrivals linkDelay saturation
+      highRatePerSecond arrivals saturation
 
       Crashes, disk losses and custom faults
       crashes resumeMax lossRecords colocatedReplicas faults

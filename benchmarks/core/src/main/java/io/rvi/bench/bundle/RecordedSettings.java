@@ -1,5 +1,6 @@
 package io.rvi.bench.bundle;
 
+import io.rvi.bench.link.RoundTrip;
 import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.plan.Workload;
 import io.rvi.spi.SettingType;
@@ -57,7 +58,15 @@ public record RecordedSettings(List<Value> values) {
                         key.getKey(),
                         key.getValue().path("value").asString(""),
                         key.getValue().path("origin").asString("")))
+            .map(RecordedSettings::asRoundTrip)
             .toList());
+  }
+
+  /** Bundles up to release 1.0.0 store one direction of the round trip. */
+  private static Value asRoundTrip(Value stored) {
+    return stored.key().equals("linkDelay")
+        ? new Value("roundTrip", RoundTrip.of(stored.text()), stored.origin())
+        : stored;
   }
 
   public Optional<Value> value(String key) {
@@ -92,9 +101,19 @@ public record RecordedSettings(List<Value> values) {
     return number(key).map(Double::intValue).orElse(absent);
   }
 
+  /** The simulated round trip between the nodes; empty if there was none. */
+  public Optional<String> roundTrip() {
+    return value("roundTrip").filter(delay -> !delay.isZero()).map(Value::text);
+  }
+
   /** The delay that was added to each direction of a link; empty if there was none. */
   public Optional<String> linkDelay() {
-    return value("linkDelay").filter(delay -> !delay.isZero()).map(Value::text);
+    return roundTrip().map(RoundTrip::eachWay);
+  }
+
+  /** The limit that the user set for the p99 of an append. */
+  public Optional<Duration> p99Limit() {
+    return duration("p99").filter(limit -> !limit.isZero());
   }
 
   /** The delay that simulated a slower disk; empty if the run measured the real one. */

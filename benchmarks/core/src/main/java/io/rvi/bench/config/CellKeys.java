@@ -1,5 +1,7 @@
 package io.rvi.bench.config;
 
+import io.rvi.spi.SettingException;
+import io.rvi.bench.link.RoundTrip;
 import io.rvi.bench.link.Delay;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -30,13 +32,13 @@ public final class CellKeys {
           "How long the load that measures burst throughput runs at full speed. 0ms skips it.",
           value -> value.toHours() >= 1 ? "must be below 1h" : "");
 
-  public static final Setting<String> LINK_DELAY =
+  public static final Setting<String> ROUND_TRIP =
       new Setting<>(
-          "linkDelay",
+          "roundTrip",
           SettingType.TEXT,
           "0ms",
-          "One-way delay between nodes in the latency and deployment experiments, such as 2ms,"
-              + " uniform(1ms, 5ms) or lognormal(10ms, 0.6).",
+          "The simulated round trip between nodes while latency or zones are measured, such as"
+              + " 1.5ms, uniform(2ms, 10ms) or lognormal(20ms, 0.6). Each direction takes half.",
           CellKeys::validateDelay);
 
   /**
@@ -88,10 +90,31 @@ public final class CellKeys {
 
   private CellKeys() {}
 
-  /** The one-way delay of every link between nodes, as written; empty for no delay. */
+  /** The one-way delay of every link between nodes; empty for no delay. */
   public static Optional<String> linkDelay(RunConfig config) {
-    return Optional.of(config.value(LINK_DELAY).strip())
+    return linkDelay(config.value(ROUND_TRIP));
+  }
+
+  public static Optional<String> linkDelay(String roundTrip) {
+    return Optional.of(RoundTrip.eachWay(roundTrip))
         .filter(text -> !Delay.parse(text).equals(Delay.NONE));
+  }
+
+  /**
+   * Reads {@code linkDelay}, which gives one direction, as the round trip that it amounts to. Any
+   * other input is returned as it is.
+   */
+  public static Input asRoundTrip(Input input, Problems problems) {
+    if (!KeyNames.fold(input.key()).equals("linkdelay")) {
+      return input;
+    }
+    String roundTrip = ROUND_TRIP.defaultText();
+    try {
+      roundTrip = RoundTrip.of(ROUND_TRIP.parse(input.textFor(ROUND_TRIP)));
+    } catch (SettingException e) {
+      problems.add(input.key(), input.origin(), e.complaint());
+    }
+    return new Input(ROUND_TRIP.key(), roundTrip, input.origin());
   }
 
   /** The distinct values of {@code minInSync} that a replica count can reach, ascending. */

@@ -92,6 +92,7 @@ public final class ConfigLayers implements HostKeys.Values {
     home = UserPaths.home(sources.environment());
     List<Input> inputs = new ArrayList<>(command.weakest());
     inputs.addAll(inputs(sources, file, problems));
+    inputs.replaceAll(input -> CellKeys.asRoundTrip(input, problems));
     if (file != null && inputs.stream().anyMatch(WorkloadFile::isField)) {
       throw new ConfigException(
           "file "

@@ -61,7 +61,7 @@ final class PresetValues {
     }
     if (preset == Preset.THREE_ZONES && layers.value(RunKeys.TOPOLOGY).isRemote()) {
       // Drop the simulated delay between zones, because remote hosts have real network links.
-      texts.remove("linkDelay");
+      texts.remove(CellKeys.ROUND_TRIP.key());
     }
     if (usersKeys.contains("experiment")) {
       // To save time, a preset may turn off the extra slow-follower trials in which all backends

@@ -112,6 +112,14 @@ public final class RunKeys {
           "Appends per second in the open-loop load. A design that misses this rate gets no"
               + " latency.");
 
+  public static final Setting<Duration> P99_LIMIT =
+      Setting.of(
+          "p99",
+          SettingType.DURATION,
+          "0ms",
+          "The limit that the p99 of an append must meet. Tables, charts and reviews judge each"
+              + " design against it. 0ms sets no limit.");
+
   public static final Setting<Duration> WARMUP =
       new Setting<>(
           "warmup",
@@ -217,7 +225,7 @@ public final class RunKeys {
   /** The keys that belong to no experiment, in display order. */
   public static List<Setting<?>> shared() {
     List<Setting<?>> all = new ArrayList<>(List.of(PRESET, BACKEND, BACKEND_PATH, ALLOW));
-    all.addAll(List.of(REPLICAS, FLUSH, FLUSH_REPLICAS, RECORD_BYTES, RATE_PER_SECOND));
+    all.addAll(List.of(REPLICAS, FLUSH, FLUSH_REPLICAS, RECORD_BYTES, RATE_PER_SECOND, P99_LIMIT));
     all.addAll(WorkloadKeys.LAYOUT);
     all.add(WorkloadKeys.FILE);
     all.addAll(List.of(WARMUP, WARMUP_MAX, DURATION, RESUME_MAX, REPETITIONS));

@@ -70,7 +70,7 @@ final class KeyPhrases {
   /** The phrases, in the order in which they are stated. */
   private static final List<Phrase> PHRASES =
       List.of(
-          ifSet("linkDelay", "links delayed by # each way")
+          ifSet("roundTrip", "a simulated round trip of #")
               .unless(ZERO)
               .in("latency", "deployment")
               .scoped(" for latencies and zones"),
@@ -113,7 +113,7 @@ final class KeyPhrases {
   private static final List<List<String>> IN_TABLE =
       List.of(
           List.of("backend", "replicas", "flush", "flushReplicas", "experiment", "repetitions"),
-          List.of("latencyReplicas", "latencyRepetitions", "highRatePerSecond"),
+          List.of("latencyReplicas", "latencyRepetitions", "highRatePerSecond", "p99"),
           List.of("crashes", "minInSync", Cell.MIN_IN_SYNC, "colocatedReplicas"),
           List.of("outageTrials", "outageTrialsElsewhere", "outageReplicas", "outageFlush"),
           List.of("outageEvents", "outageEventsElsewhere", "outageMinorEvents"),

@@ -42,7 +42,7 @@ public interface Experiment extends Analysis {
   }
 
   /**
-   * Whether the experiment's load runs over links that are delayed by the key {@code linkDelay}.
+   * Whether the experiment's load runs over links that are delayed by the key {@code roundTrip}.
    */
   default boolean delaysLinks() {
     return false;

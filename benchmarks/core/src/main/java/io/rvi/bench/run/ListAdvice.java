@@ -32,7 +32,7 @@ final class ListAdvice {
   private static final List<Setting<?>> OF_LATENCY =
       List.of(
           FsyncDelay.KEY,
-          CellKeys.LINK_DELAY,
+          CellKeys.ROUND_TRIP,
           RunKeys.DURATION,
           RunKeys.WARMUP,
           RunKeys.NODE_HEAP,

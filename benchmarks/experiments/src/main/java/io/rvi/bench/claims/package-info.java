@@ -20,9 +20,9 @@
  * <p>Some claims place further requirements on a run:
  *
  * <ul>
- *   <li>C15, C16 and C18 need three repetitions without fsync and with {@code linkDelay} set. On
+ *   <li>C15, C16 and C18 need three repetitions without fsync and with {@code roundTrip} set. On
  *       average, appends must be more than five round trips apart, so that they do not wait for
- *       each other. C16 needs a lognormal {@code linkDelay}. C15 can be confirmed, but never
+ *       each other. C16 needs a lognormal {@code roundTrip}. C15 can be confirmed, but never
  *       refuted.
  *   <li>C19 and C21 need median latencies without warnings, from at least three repetitions. The
  *       round-trip time added to a slow follower must be at least five times the median latency

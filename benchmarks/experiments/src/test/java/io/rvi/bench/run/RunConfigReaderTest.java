@@ -339,17 +339,26 @@ final class RunConfigReaderTest {
           experiment=latency   | lognormal(10, 1)     | write a delay with its unit
           experiment=latency   | 1                    | "1": is not a valid delay: write a delay with
           experiment=latency   | recorded(none.hlog)  | no histogram log
-          experiment=latency   | uniform(80ms, 100ms) | the mean round trip of 180.0 ms exceeds
-          experiment=latency   | lognormal(50ms, 1)   | the mean round trip of 164.9 ms exceeds
+          experiment=latency   | uniform(80ms, 280ms) | the mean round trip of 180.0 ms exceeds
+          experiment=latency   | lognormal(100ms, 1)  | the mean round trip of 164.9 ms exceeds
           experiment=tolerance | 1ms                  | only cells of experiment latency
           """)
   void shouldRefuseADelayOfLinksThatMeansNothing(
       String experiment, String delay, String complaint) {
-    assertThatThrownBy(() -> read(experiment, "linkDelay=" + delay))
+    assertThatThrownBy(() -> read(experiment, "roundTrip=" + delay))
         .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("linkDelay")
+        .hasMessageContaining("roundTrip")
         .hasMessageContaining(complaint)
         .hasMessageNotContaining("\n");
+  }
+
+  @Test
+  void shouldReadTheDelayOfOneDirectionAsTwiceThatRoundTrip() {
+    RunConfig config = read("linkDelay=lognormal(500us, 0.6)");
+
+    assertThat(config.value(CellKeys.ROUND_TRIP)).isEqualTo("lognormal(1ms, 0.6)");
+    assertThat(CellKeys.linkDelay(config)).contains("lognormal(0.5ms, 0.6)");
+    assertThatThrownBy(() -> read("linkDelay=1")).hasMessageStartingWith("linkDelay (");
   }
 
   @Test
@@ -374,7 +383,7 @@ final class RunConfigReaderTest {
       new HistogramLogWriter(out).outputIntervalHistogram(0, 1, recorded);
     }
 
-    assertThatThrownBy(() -> read("linkDelay=recorded(" + file + ")"))
+    assertThatThrownBy(() -> read("roundTrip=recorded(" + file + ")"))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("does not accept recorded delays");
   }

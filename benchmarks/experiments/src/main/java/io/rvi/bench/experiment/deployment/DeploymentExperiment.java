@@ -116,7 +116,7 @@ public final class DeploymentExperiment extends DeploymentAnalysis implements Ex
 
   @Override
   public Set<String> borrowedKeys() {
-    return Set.of("linkDelay");
+    return Set.of(CellKeys.ROUND_TRIP.key());
   }
 
   @Override

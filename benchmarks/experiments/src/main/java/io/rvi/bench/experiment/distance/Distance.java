@@ -99,7 +99,7 @@ public record Distance(long roundTripMicros, Links links) {
         + (delaysAll() ? " ms added to a round trip" : " ms added to one follower's round trip");
   }
 
-  /** Returns the one-way delay in the syntax of the {@code linkDelay} setting. */
+  /** Returns the one-way delay as {@link Delay#parse} reads it. */
   public String linkDelay() {
     String half = Digits.plain(millis() / 2) + "ms";
     return delaysAll() ? "lognormal(" + half + ", " + SIGMA + ")" : half;

@@ -90,7 +90,7 @@ public final class LatencyExperiment extends LatencyAnalysis implements Experime
 
   /**
    * The failure detection time must be at least this many times the mean round-trip time that
-   * {@code linkDelay} adds.
+   * {@code roundTrip} adds.
    */
   private static final int TRIPS_A_DETECTION = 4;
 
@@ -121,7 +121,7 @@ public final class LatencyExperiment extends LatencyAnalysis implements Experime
   public List<Setting<?>> keys() {
     return List.of(
         CellKeys.SATURATION,
-        CellKeys.LINK_DELAY,
+        CellKeys.ROUND_TRIP,
         REPLICAS,
         CellKeys.LATENCY_REPETITIONS,
         ROUNDS,
@@ -167,7 +167,7 @@ public final class LatencyExperiment extends LatencyAnalysis implements Experime
                 one -> one.delaysLinks() && config.value(Experiments.KEY).contains(one.name()));
     if (CellKeys.linkDelay(config).isPresent() && !delayed) {
       throw config.refusal(
-          CellKeys.LINK_DELAY,
+          CellKeys.ROUND_TRIP,
           "only cells of experiment latency or deployment have delayed links; add one or drop the key");
     }
     if (!config.value(CellKeys.ARRIVALS).equals("constant") && !selected) {
@@ -215,7 +215,7 @@ public final class LatencyExperiment extends LatencyAnalysis implements Experime
         CellKeys.linkDelay(config).map(text -> 2 * Delay.parse(text).meanNs()).orElse(0.0);
     if (meanNs > most.toNanos()) {
       throw config.refusal(
-          CellKeys.LINK_DELAY,
+          CellKeys.ROUND_TRIP,
           String.format(
               Locale.ROOT,
               "the mean round trip of %.1f ms exceeds a quarter of failureDetection of %s, %d ms;"
@@ -243,7 +243,7 @@ public final class LatencyExperiment extends LatencyAnalysis implements Experime
     }
     for (Grid.Point point : draft.points()) {
       if (CellKeys.linkDelay(config).isEmpty()
-          || !draft.skips(point.backend(), "latency with linkDelay", Feature.LINK_FAULTS)) {
+          || !draft.skips(point.backend(), "latency with roundTrip", Feature.LINK_FAULTS)) {
         draft.grid(point, draft.swept(point));
       }
     }

@@ -16,7 +16,7 @@
  * than a quarter of it. On some virtual machines, fsyncs show up as steal time, so the steal time
  * of designs with fsync counts only if all designs use fsync.
  *
- * <p>With {@code linkDelay}, the load first runs without delay for a sixth of {@code duration}, to
+ * <p>With {@code roundTrip}, the load first runs without delay for a sixth of {@code duration}, to
  * measure the implementation's own latency. Claim C16 predicts the p99 from the distribution of the
  * link delays. To judge that claim, rvi compares the measured p99 with the predicted network time
  * plus the median latency without delay. {@code plan.json} gives only the network time.

@@ -14,7 +14,7 @@
  *
  * <p>{@code isr} and {@code raft} reuse the warm JVMs of the {@code latency} experiment for the
  * sweep. They do so only if {@code latency} measures burst throughput, uses the default workload
- * and has no {@code linkDelay}.
+ * and has no {@code roundTrip}.
  */
 @NullMarked
 package io.rvi.bench.experiment.rate;
