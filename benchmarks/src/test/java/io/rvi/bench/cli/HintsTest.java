@@ -67,7 +67,9 @@ final class HintsTest {
             "OpenMessaging Benchmark driver file",
             "rvi attach",
             "set replicas",
-            "flush=each",
+            "flush: group",
+            "linger: 1ms",
+            "batchBytes",
             "kafka.producer.KEY")
         .doesNotContain("no such key");
   }
@@ -82,6 +84,23 @@ final class HintsTest {
           flush=true          | set it to group to run with fsync, or none
           durabilityFlush=OFF | set it to group to run with fsync, or none
           minIsr=2            | did you mean min.insync.replicas?
+          fsync=1ms           | To make each fsync slower, set fsyncDelay
+          diskLatency=1ms     | did you mean fsyncDelay?
+          fsync-latency=1ms   | did you mean fsyncDelay?
+          rtt=1ms             | did you mean roundTrip?
+          linkRtt=1ms         | did you mean roundTrip?
+          round-trip-ms=1     | did you mean roundTrip?
+          network.latency=1ms | did you mean roundTrip?
+          latency=1ms         | there and back. The latency limit to meet is p99
+          slo=15ms            | did you mean p99?
+          p99Limit=15ms       | did you mean p99?
+          maxLatency=15ms     | did you mean p99?
+          record.byts=64      | did you mean recordBytes?
+          flush.messages=1    | For the value 1, set it to group
+          flush.ms=1000       | Set it to none
+          port=9092           | rvi assigns addresses and ports
+          zookeeper.connect=a | on an ensemble of yours, set zookeeper
+          bootstrap.servers=a | use rvi attach
           isr.min-isr=2       | did you mean isr.min.insync.replicas?
           """)
   void shouldLeadFromTheUsualWordsToTheKey(String property, String hint) {
@@ -89,6 +108,19 @@ final class HintsTest {
         .singleElement()
         .asString()
         .contains(hint);
+  }
+
+  @Test
+  void shouldSayHowToCarryAPropertiesFileOverWithoutQuotingIt() throws IOException {
+    Path file =
+        Files.writeString(
+            temp.resolve("server.properties"), "num.io.threads=8\nssl.key.password=hunter2");
+
+    assertThat(Typed.rvi("plan", "-c", file.toString()).errors(ExitCode.CONFIGURATION))
+        .singleElement()
+        .asString()
+        .contains("each key=value as key: value", "backend: [raft, kafka]", "flush: none")
+        .doesNotContain("hunter2");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.rvi.bench.run.Experiments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.bundle.RecordedSettings;
@@ -73,9 +75,61 @@ final class KafkaKeysTest {
         .allSatisfy(key -> assertThat(outcome(key + "=7")).contains("setting of Kafka's topics"));
   }
 
+  @Test
+  void shouldMatchNoKeyOfKafkaToAnotherByItsSpelling() throws Exception {
+    KeyNames names = new KeyNames().add("", Experiments.runKeys());
+    Stream.of("isr", "raft").forEach(name -> names.add(name + ".", Lab.backend(name).settings()));
+
+    for (String list : List.of(BROKER, PRODUCER, CONSUMER, TOPIC)) {
+      assertThat(keys(list))
+          .filteredOn(key -> names.find(key).isEmpty())
+          .isNotEmpty()
+          // A topic's key means the same as the server's key with this prefix.
+          .filteredOn(key -> names.find("isr.log." + key).isEmpty())
+          .extracting(key -> key + ": " + names.complaint(key, ""))
+          .filteredOn(complaint -> complaint.contains("did you mean"))
+          .isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"num.io.threads=16", "acks=all"})
+  void shouldSayHowToKeepAKeyWhileKafkaIsNotSelected(String property) {
+    String key = property.substring(0, property.indexOf('='));
+
+    assertThatThrownBy(() -> read("isr,raft", property))
+        .hasMessageContaining("add kafka to backend, or write kafka." + key);
+    assertThat(read("isr,raft", "kafka." + property).grid().backends()).hasSize(2);
+  }
+
+  @Test
+  void shouldPlanWhatTheAdviceForADriverFileSays() throws IOException {
+    run(
+        "plan",
+        """
+        backend: [raft, kafka]
+        replicas: 3
+        min.insync.replicas: 2
+        flush: group
+        linger: 1ms
+        batchBytes: 1048576
+        pendingBytes: 33554432
+        inFlight: 1
+        kafka.producer.acks: all
+        """);
+
+    assertThat(shell.errors()).doesNotContain("does not reach", "DEGRADED");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "acks=1, rvi needs acks=all",
+    "bootstrap.servers=127.0.0.1:1, use rvi attach",
+    "kafka.producer.bootstrap.servers=127.0.0.1:1, use rvi attach",
+    "kafka.zookeeper.connect=127.0.0.1:1, Kafka 4 uses no ZooKeeper",
+    "zookeeper.connection.timeout.ms=18000, Kafka 4 removed this key",
+    "kafka.log.message.format.version=2.8, Kafka 4 no longer has this key",
+    "log.flush.interval.messages=1, set it to group",
     "batch.size=16384, did you mean batchBytes?",
     "retention.ms=60000, 'key, log.retention.ms, or kafka.log.retention.ms for Kafka alone'"
   })
@@ -209,7 +263,7 @@ final class KafkaKeysTest {
       }
       KeyNames own = KeyNames.of(kafka);
       keys.removeIf(
-          key -> own.find(key).isPresent() || KeyHints.synonyms(key).findAny().isPresent());
+          key -> own.find(key).isPresent() || KeyHints.hasAdvice(key));
       return keys;
     } finally {
       thread.setContextClassLoader(before);

@@ -57,6 +57,21 @@ final class WorkloadFileTest {
             note -> assertThat(note).endsWith("line 3): overridden by ratePerSecond"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "producerRate, -1, ratePerSecond, 200",
+    "producerRate, fast, ratePerSecond, 200",
+    "messageSize, -1, recordBytes, 1KiB",
+    "partitionsPerTopic, many, partitions, 2",
+    "testDurationMinutes, 0.5, duration, 30s"
+  })
+  void shouldNotStopAtAnOverriddenField(String field, String value, String key, String own)
+      throws IOException {
+    var unused = read(field + ": " + value, key + "=" + own);
+
+    assertThat(notes).singleElement().asString().startsWith(field).endsWith("overridden by " + key);
+  }
+
   @Test
   void shouldRunSeveralTopicsAsOneAndFixTheWarmUp() throws IOException {
     RunConfig config =
@@ -160,6 +175,7 @@ final class WorkloadFileTest {
     "backlogDrainRatio, 0.9, no backlog",
     "subscriptionsPerTopic, 3, one consumer group",
     "producerRate, 0, experiment=rate",
+    "producerRate, -1, experiment=rate",
     "producerRate, 2000000, must be 1 to 1000000",
     "partitionPerTopic, 4, did you mean partitionsPerTopic?"
   })

@@ -156,9 +156,14 @@ final class ReferencePagesTest {
     String rows =
         group.keys().stream()
             .flatMap(key -> settings.stream().filter(one -> one.key().equals(key)))
-            .map(one -> row("`" + one.key() + "`", "`" + one.text() + "`", one.meaning()))
+            .map(one -> row("`" + spelling(one) + "`", "`" + one.text() + "`", one.meaning()))
             .collect(Collectors.joining());
     return "## " + group.heading() + "\n\n| Key | Default | Description |\n|---|---|---|\n" + rows;
+  }
+
+  /** Drops the prefix of ISR's key, so that the documented spelling reaches Kafka too. */
+  private static String spelling(Assignment setting) {
+    return setting.key().replaceFirst("^isr\\.", "");
   }
 
   private static String row(String... cells) {

@@ -55,10 +55,10 @@ public final class CellKeys {
           "minInSync",
           KeyChecks.listOf(SettingType.NAME),
           AS_SET,
-          "The values of min.insync.replicas that the tolerance experiment measures: numbers,"
-              + " majority, or as-set for the backend's own value. The slow, rate and durability"
-              + " experiments measure these values as well as the backend's own. So does the"
-              + " outage experiment, at the replica counts in outageReplicas.",
+          "How presets vary min ISR: numbers, majority, or as-set for no variation. The tolerance"
+              + " experiment measures these values, and the slow, rate, durability and outage"
+              + " experiments add them to the backend's own. To choose min ISR yourself, set"
+              + " min.insync.replicas, which replaces a preset's values.",
           CellKeys::validateMinInSync);
 
   public static final Setting<Integer> LOSS_RECORDS =

@@ -113,6 +113,7 @@ public final class ConfigLayers implements HostKeys.Values {
             backends.contains(SettingType.NAME.parse(input.key()))
                 && input.value() instanceof YamlNode.Empty);
     deviations.addAll(Variables.removeUnknown(inputs, names));
+    refuseKeysOfUnselected(sharedKeys, inputs, problems);
     GivenValues values = new GivenValues(names, inputs, problems, KEY_ADVICE, command.listRemedy());
     given.putAll(values.values());
     given.replaceAll((key, value) -> new Sourced(withHome(key, value.text()), value.origin()));
@@ -346,6 +347,26 @@ public final class ConfigLayers implements HostKeys.Values {
     return key.equals(typed) ? input : input.withKey(key);
   }
 
+  /**
+   * Reports and removes the keys that only the product of an unselected backend has, before they
+   * can be taken for a misspelling of another key.
+   */
+  private void refuseKeysOfUnselected(SharedKeys keys, List<Input> inputs, Problems problems) {
+    for (Input input : List.copyOf(inputs)) {
+      String key = input.key();
+      Optional<String> owner =
+          names.find(key).isEmpty() ? keys.unselectedOwner(key) : Optional.empty();
+      if (owner.isPresent()) {
+        inputs.remove(input);
+        problems.add(
+            key,
+            input.origin(),
+            "only %1$s has this key; add %1$s to backend, or write %1$s.%2$s to keep it for later"
+                .formatted(owner.get(), key));
+      }
+    }
+  }
+
   /** Registers a backend's key without its prefix, unless that name is taken. */
   private void addSharedKey(Setting<?> setting) {
     if (!names.hasFullKey(setting.key())) {
@@ -381,10 +402,7 @@ public final class ConfigLayers implements HostKeys.Values {
    */
   private static List<Input> inputs(
       ConfigSources sources, @Nullable ConfigFile file, Problems problems) {
-    List<Input> inputs = new ArrayList<>(file == null ? List.of() : Input.of(file));
-    if (file != null) {
-      DriverFile.refuse(file, inputs);
-    }
+    List<Input> inputs = new ArrayList<>(file == null ? List.of() : ForeignFiles.inputsOf(file));
     inputs.addAll(Variables.of(sources.environment()));
     for (String property : sources.properties()) {
       String[] parts = property.split("=", 2);

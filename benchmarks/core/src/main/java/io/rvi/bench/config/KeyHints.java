@@ -3,7 +3,6 @@ package io.rvi.bench.config;
 import io.rvi.spi.Setting;
 import io.rvi.spi.Settings;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -14,31 +13,72 @@ import java.util.stream.Stream;
 /** Says what to write instead of an unknown key. */
 public final class KeyHints {
   /**
-   * Maps keys of Kafka and the OpenMessaging Benchmark, in lower case and without separators, to
-   * the nearest rvi keys. The foreign keys are not accepted as aliases, because their meanings
-   * differ slightly. For example, {@code batch.size} counts record headers.
+   * Other names for one of rvi's keys.
+   *
+   * @param names a pattern of names in lower case and without separators
+   * @param advice what follows the suggestion, if the value does not simply carry over
    */
-  private static final Map<String, String> OTHER_TOOLS =
-      Map.of(
-          "(message|record)size", "recordBytes",
-          "producerrate|throughput", "ratePerSecond",
-          "(default)?replicationfactor", "replicas",
-          "testdurationminutes", "duration",
-          "warmupdurationminutes", "warmup",
-          "batchsize", "batchBytes",
-          "buffermemory", "pendingBytes",
-          "maxinflightrequestsperconnection", "inFlight",
-          "deliverytimeoutms", "request.deadline",
-          "(log)?flush(interval)?(messages|ms)|(use|with|no)?(f|fdata)?sync", "flush");
-
-  private static final Pattern MIN_ISR =
-      Pattern.compile("(isr|kafka)?min(imum)?(isrs?|insync(replicas)?)");
+  private record Synonym(String names, String key, String advice) {
+    Synonym(String names, String key) {
+      this(names, key, "");
+    }
+  }
 
   /**
    * The advice on which flush value to choose. It is needed because users expect an on/off switch
    * for fsync, and the names of the flush classes do not mention fsync.
    */
   public static final String FLUSH_VALUES = "group to run with fsync, or none to run without it";
+
+  /**
+   * The names that Kafka, the OpenMessaging Benchmark and common usage have for rvi's keys. They are
+   * not accepted as aliases, because their meanings differ slightly. For example, {@code batch.size}
+   * counts record headers.
+   */
+  private static final List<Synonym> SYNONYMS =
+      List.of(
+          new Synonym("(message|record)size", "recordBytes"),
+          new Synonym("producerrate|throughput", "ratePerSecond"),
+          new Synonym("(default)?replicationfactor", "replicas"),
+          new Synonym("testdurationminutes", "duration"),
+          new Synonym("warmupdurationminutes", "warmup"),
+          new Synonym("batchsize", "batchBytes"),
+          new Synonym("buffermemory", "pendingBytes"),
+          new Synonym("maxinflightrequestsperconnection", "inFlight"),
+          new Synonym(
+              "deliverytimeoutms", "request.deadline"),
+          new Synonym(
+              "(log)?flush(interval)?messages",
+              "flush",
+              " For the value 1, set it to group, which runs with fsync. For a higher value, set it"
+                  + " to none, because Kafka then acknowledges records before it syncs them"),
+          new Synonym(
+              "(log)?flush(interval)?ms",
+              "flush",
+              " Set it to none, because Kafka acknowledges records before a timer syncs them. To"
+                  + " run with fsync, set it to group"),
+          new Synonym(
+              "(use|with|no)?(f|fdata)?sync",
+              "flush",
+              " Set it to " + FLUSH_VALUES + ". To make each fsync slower, set fsyncDelay"),
+          new Synonym(
+              "((f|fdata)?sync|flush|disk|storage)(delay|latency|time|cost)(ms)?|fsyncms",
+              "fsyncDelay"),
+          new Synonym(
+              "(link|net(work)?|node|(inter|cross)?(zone|az|region))?(rtt|ping|roundtrip(time)?)(ms)?"
+                  + "|network",
+              "roundTrip"),
+          new Synonym(
+              "(link|net(work)?|oneway|(inter|cross)?(zone|az|region))?(latency|delay)(ms)?",
+              "roundTrip",
+              " It is the network's delay there and back. The latency limit to meet is p99"),
+          new Synonym(
+              "((latency|p99)?sl[ao]|(max|target)(p99|latency)(latency)?|(latency)?p99(latency)?"
+                  + "|(p99|latency)(latency)?(limit|max|target|budget|goal))(ms)?",
+              "p99"));
+
+  private static final Pattern MIN_ISR =
+      Pattern.compile("(isr|kafka)?min(imum)?(isrs?|insync(replicas)?)");
 
   private static final Pattern RATIS =
       Pattern.compile("(?:raft\\.)?(raft\\.(?:server|client|netty|rpc)\\.(?:.*\\.)?)(.*)");
@@ -60,7 +100,7 @@ public final class KeyHints {
     if (!rivals.isEmpty()) {
       return "is ambiguous; write " + String.join(" or ", rivals);
     }
-    Optional<String> remedy = removal(typed);
+    Optional<String> remedy = removal(typed).or(() -> ForeignKeys.advice(typed));
     if (remedy.isPresent()) {
       return remedy.get();
     }
@@ -92,29 +132,62 @@ public final class KeyHints {
     List<String> known = names.all().keySet().stream().map(shown).toList();
     return synonyms(typed)
         .filter(key -> !names.candidates(key).isEmpty())
-        .map(
-            key ->
-                MEANT
-                    + shown.apply(key)
-                    + (key.equals("flush") ? "? Set it to " + FLUSH_VALUES : "?"))
+        .map(key -> MEANT + shown.apply(key) + "?" + advice(typed))
         .findFirst()
-        .or(() -> near(typed, known))
+        .or(() -> misspelling(typed, known))
         .or(() -> completion(typed, known))
-        .or(() -> near(typed, names.all().values().stream().map(Setting::key).toList()));
+        .or(() -> misspelling(typed, names.all().values().stream().map(Setting::key).toList()));
   }
 
   /** Returns the rvi keys that correspond to a name from another tool or from common usage. */
   public static Stream<String> synonyms(String typed) {
-    String folded = KeyNames.fold(typed);
-    Matcher minIsr = MIN_ISR.matcher(folded);
+    Matcher minIsr = MIN_ISR.matcher(KeyNames.fold(typed));
     if (minIsr.matches()) {
       String prefix = minIsr.group(1) == null ? "" : minIsr.group(1) + ".";
       // Offer both names, because a scenario file for rvi predict has only minInSync.
       return Stream.of(prefix + "min.insync.replicas", "minInSync");
     }
-    return OTHER_TOOLS.entrySet().stream()
-        .filter(other -> folded.matches("(isr|raft)?(" + other.getKey() + ")"))
-        .map(Map.Entry::getValue);
+    return matching(typed).map(Synonym::key);
+  }
+
+  /** Whether a key is answered with advice, even if a product has a key of that name. */
+  public static boolean hasAdvice(String typed) {
+    return synonyms(typed).findAny().isPresent() || ForeignKeys.advice(typed).isPresent();
+  }
+
+  private static String advice(String typed) {
+    return matching(typed).map(Synonym::advice).findFirst().orElse("");
+  }
+
+  private static Stream<Synonym> matching(String typed) {
+    String folded = KeyNames.fold(typed);
+    return SYNONYMS.stream().filter(one -> folded.matches("(isr|raft)?(" + one.names() + ")"));
+  }
+
+  /**
+   * Suggests a key of similar spelling. A key of dotted words must be similar in each word, because
+   * Kafka's keys often differ in only one, and its list of them may not be installed.
+   */
+  private static Optional<String> misspelling(String typed, List<String> keys) {
+    List<String> words = words(typed.replaceFirst("^(isr|raft)\\.", ""));
+    return near(
+        typed,
+        keys.stream()
+            .filter(
+                key ->
+                    !typed.contains(".")
+                        || words.stream().allMatch(word -> resembles(word, key)))
+            .toList());
+  }
+
+  private static boolean resembles(String word, String key) {
+    // Min and max are two letters apart, but are no slip for each other.
+    return KeyNames.fold(key).contains(word)
+        || (!word.matches("min|max") && near(word, words(key)).isPresent());
+  }
+
+  private static List<String> words(String key) {
+    return Stream.of(key.split("\\.|(?<=[a-z])(?=[A-Z])", -1)).map(KeyNames::fold).toList();
   }
 
   private static Optional<String> near(String typed, List<String> keys) {

@@ -167,6 +167,7 @@ public final class KeyNames {
         .flatMap(any -> any.passing(key.substring(prefix.length())))
         // Do not pass flush through to a backend, because the run sets it for each cluster.
         .filter(setting -> !setting.key().equals(CommonSettings.FLUSH.key()))
+        .filter(setting -> ForeignKeys.advice(key).isEmpty())
         .map(setting -> new Match(key, setting, ""));
   }
 

@@ -90,7 +90,7 @@ public final class SharedKeys {
       String own = key.substring(prefix.length());
       if (backend instanceof ProductParts parts
           && passing(backend, own).isPresent()
-          && KeyHints.synonyms(key).findAny().isEmpty()) {
+          && !KeyHints.hasAdvice(key)) {
         String spelled = parts.spelling(own);
         if (!spelled.equals(own)) {
           return prefix + spelled;
@@ -105,12 +105,27 @@ public final class SharedKeys {
    * key that an rvi key replaces is left to the error that names the replacement.
    */
   public Optional<Setting<?>> ofProducts(String key) {
-    if (KeyHints.synonyms(key).findAny().isPresent()) {
+    if (KeyHints.hasAdvice(key)) {
       return Optional.empty();
     }
     return compared.stream()
         .filter(backend -> nativeValue(backend, key, "").isPresent())
         .flatMap(backend -> passing(backend, key).stream())
+        .findFirst();
+  }
+
+  /** Returns the installed backend that is not compared, but whose product has a key. */
+  Optional<String> unselectedOwner(String key) {
+    if (KeyHints.hasAdvice(key)) {
+      return Optional.empty();
+    }
+    return available.stream()
+        .filter(backend -> !compared.contains(backend) && passing(backend, key).isPresent())
+        .filter(
+            backend ->
+                backend instanceof ProductParts parts
+                    && nativeValue(backend, parts.spelling(key), "").isPresent())
+        .map(LogBackend::name)
         .findFirst();
   }
 

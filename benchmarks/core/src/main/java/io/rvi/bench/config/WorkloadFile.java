@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * <p>{@code partitionsPerTopic}, {@code producersPerTopic} and {@code consumerPerSubscription} set
  * {@code partitions}, {@code producers} and {@code consumers}. {@code messageSize} sets {@code
- * recordBytes}, and {@code producerRate} sets {@code ratePerSecond} unless it is 0 or too high.
+ * recordBytes}, and {@code producerRate} sets {@code ratePerSecond} unless it is below 1 or too high.
  * {@code testDurationMinutes} sets {@code duration}, and {@code warmupDurationMinutes} sets {@code
  * warmup}, which replaces the automatic warm-up.
  *
@@ -97,9 +97,7 @@ final class WorkloadFile {
       Problems problems) {
     this.override = override;
     this.problems = problems;
-    List<Input> inputs = Input.of(file);
-    DriverFile.refuse(file, inputs);
-    inputs.forEach(this::add);
+    ForeignFiles.inputsOf(file).forEach(this::add);
     if (NUMBERS.stream().noneMatch(fields::containsKey)) {
       throw new ConfigException(
           "file "
@@ -108,12 +106,12 @@ final class WorkloadFile {
               + (PARTITIONS + " and " + RATE + "; give a file of rvi's own keys with -c"));
     }
     mapLayout(partitions);
-    number(SIZE).ifPresent(bytes -> set(RunKeys.RECORD_BYTES, SIZE, bytes + "B"));
-    number(RATE).ifPresent(rate -> mapRate(rate, rateMax));
-    number(DURATION)
+    number(SIZE, RunKeys.RECORD_BYTES).ifPresent(bytes -> set(RunKeys.RECORD_BYTES, SIZE, bytes + "B"));
+    number(RATE, RunKeys.RATE_PER_SECOND).ifPresent(rate -> mapRate(rate, rateMax));
+    number(DURATION, RunKeys.DURATION)
         .ifPresent(
             minutes -> setAtMost(RunKeys.DURATION, DURATION, minutes, DURATION_MINUTES_MAX, "min"));
-    number(WARMUP)
+    number(WARMUP, RunKeys.WARMUP)
         .ifPresent(
             minutes -> setAtMost(RunKeys.WARMUP, WARMUP, minutes, WARMUP_MINUTES_MAX, "min"));
     for (Unsupported one : UNSUPPORTED) {
@@ -195,14 +193,14 @@ final class WorkloadFile {
    * independently, so one topic can replace several.
    */
   private void mapLayout(int otherwise) {
-    long topics = number(TOPICS).orElse(1);
+    long topics = number(TOPICS, WorkloadKeys.PARTITIONS, WorkloadKeys.PRODUCERS, WorkloadKeys.CONSUMERS).orElse(1);
     if (topics > 1) {
       note(
           TOPICS,
           Kind.UNSUPPORTED,
           "not honoured: one topic gets the partitions, producers and consumers of all " + topics);
     }
-    number(PARTITIONS)
+    number(PARTITIONS, WorkloadKeys.PARTITIONS)
         .ifPresent(
             each ->
                 setAtMost(
@@ -211,7 +209,7 @@ final class WorkloadFile {
                     topics * each,
                     WorkloadKeys.PARTITIONS_MAX,
                     ""));
-    number(PRODUCERS)
+    number(PRODUCERS, WorkloadKeys.PRODUCERS)
         .ifPresent(
             each ->
                 setAtMost(
@@ -220,14 +218,14 @@ final class WorkloadFile {
                     topics * each,
                     WorkloadKeys.CLIENTS_MAX,
                     ""));
-    long groups = number(SUBSCRIPTIONS).orElse(1);
+    long groups = number(SUBSCRIPTIONS, WorkloadKeys.CONSUMERS).orElse(1);
     if (groups > 1) {
       note(
           SUBSCRIPTIONS,
           Kind.UNSUPPORTED,
           "not honoured: there is one consumer group, so each record is read once");
     }
-    OptionalLong each = number(CONSUMERS);
+    OptionalLong each = number(CONSUMERS, WorkloadKeys.CONSUMERS);
     if (groups == 0) {
       set(WorkloadKeys.CONSUMERS, SUBSCRIPTIONS, "0");
     } else if (each.isPresent()) {
@@ -262,8 +260,8 @@ final class WorkloadFile {
       set(key, RATE, "" + rate);
     } else {
       String reason =
-          rate == 0
-              ? "0 asks for the highest sustainable rate, which experiment=rate finds"
+          rate < 1
+              ? "a rate below 1 asks for the highest sustainable rate, which experiment=rate finds"
               : "ratePerSecond must be 1 to " + rateMax + ", not " + rate;
       note(
           RATE,
@@ -297,18 +295,28 @@ final class WorkloadFile {
     }
   }
 
-  private OptionalLong number(String field) {
+  /** Reads a field. An invalid value is no error if the user set all the keys that it would set. */
+  private OptionalLong number(String field, Setting<?>... keys) {
     if (!fields.containsKey(field)) {
       return OptionalLong.empty();
     }
-    int min = field.equals(TOPICS) ? 1 : 0;
+    int min = switch (field) {
+      case TOPICS -> 1;
+      case RATE -> Integer.MIN_VALUE;
+      default -> 0;
+    };
     Setting<Integer> setting =
         new Setting<>(
             field, SettingType.INT, "1", "", n -> n < min ? "must be at least " + min : "");
     try {
       return OptionalLong.of(setting.parse(text(field)));
     } catch (SettingException e) {
-      problems.add(field, input(field).origin(), e.complaint());
+      List<String> winners = Stream.of(keys).map(override).flatMap(Optional::stream).toList();
+      if (winners.size() == keys.length) {
+        note(field, Kind.OVERRIDDEN, "overridden by " + String.join(", ", winners));
+      } else {
+        problems.add(field, input(field).origin(), e.complaint());
+      }
       return OptionalLong.empty();
     }
   }
