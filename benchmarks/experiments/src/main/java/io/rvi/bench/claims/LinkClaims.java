@@ -76,7 +76,7 @@ record LinkClaims(Plan plan, Findings findings) {
    */
   private Optional<String> unfit() {
     if (Loads.delay(plan.loadSpec()).isEmpty()) {
-      return Optional.of("links were not delayed (linkDelay)");
+      return Optional.of("links were not delayed (roundTrip)");
     }
     if (!Loads.workload(plan.loadSpec()).equals(Workload.APPENDS)) {
       return Optional.of("the load was not of evenly spaced appends");
@@ -159,7 +159,7 @@ record LinkClaims(Plan plan, Findings findings) {
             + " one follower's p99.5";
     Optional<String> unfit = unfit();
     if (unfit.isEmpty() && !isDelayedLognormally()) {
-      unfit = Optional.of("links were not delayed lognormally (linkDelay)");
+      unfit = Optional.of("links were not delayed lognormally (roundTrip)");
     }
     boolean isOfBoth = cells(3).size() == Replication.values().length;
     if (unfit.isEmpty() && cells(3).isEmpty()) {

@@ -36,7 +36,7 @@ record ShareClaim(Plan plan, Findings findings) {
     double tripNs = Loads.delay(plan.loadSpec()).map(delay -> 2 * delay.meanNs()).orElse(0.0);
     if (tripNs == 0 || tripNs > TRIP_MAX_NS) {
       return Verdicts.notRun(
-          ID, CLAIM, "links were not delayed as within one data centre (linkDelay)");
+          ID, CLAIM, "links were not delayed as within one data centre (roundTrip)");
     }
     List<Added> added = added();
     List<Added> seen = added.stream().filter(Added::isSeen).toList();
