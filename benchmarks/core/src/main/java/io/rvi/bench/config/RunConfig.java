@@ -26,6 +26,7 @@ import java.util.TreeMap;
  * @param zookeeper the connect string of an existing ensemble, or {@link RunKeys#OWN_ZOOKEEPER}
  * @param heapBytes the heap size of each node that has its own JVM
  * @param optimizingCompiler whether the JVMs of nodes under load use C2
+ * @param thresholdScaling the factor on the JIT compilation thresholds of nodes under load
  * @param faults the faults to inject into a separate cluster of each cell; may be empty
  * @param repetitions how often each cell runs on a fresh cluster; each repetition is one
  *     statistical sample
@@ -46,6 +47,7 @@ public record RunConfig(
     String zookeeper,
     long heapBytes,
     boolean optimizingCompiler,
+    double thresholdScaling,
     FaultSchedule faults,
     int repetitions,
     long seed,
@@ -84,6 +86,7 @@ public record RunConfig(
         zookeeper,
         heapBytes,
         optimizingCompiler,
+        thresholdScaling,
         faults,
         repetitions,
         seed,
@@ -115,11 +118,6 @@ public record RunConfig(
   /** The payload sizes to measure, in ascending order. */
   public List<Integer> recordSizes() {
     return value(RunKeys.RECORD_BYTES).stream().sorted().toList();
-  }
-
-  /** The factor by which the JIT compilation thresholds of nodes under load are multiplied. */
-  public double thresholdScaling() {
-    return value(RunKeys.COMPILE_THRESHOLD_PERCENT) / 100.0;
   }
 
   /** Whether the run starts ZooKeeper itself, where a backend needs it. */

@@ -109,6 +109,7 @@ public final class RunConfigReader {
             layers.value(RunKeys.ZOOKEEPER),
             layers.value(RunKeys.NODE_HEAP),
             layers.value(RunKeys.OPTIMIZING_COMPILER),
+            layers.value(RunKeys.COMPILE_THRESHOLD_PERCENT) / 100.0,
             faults,
             layers.value(RunKeys.REPETITIONS),
             layers.value(RunKeys.SEED),
