@@ -1,5 +1,6 @@
 package io.rvi.bench.trial;
 
+import io.rvi.bench.lab.DiskSpeed;
 import io.rvi.api.Consistency;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
@@ -120,11 +121,12 @@ public final class ClusterWarmUp {
 
   /**
    * Prepares for an open-loop load. The first call primes the cold JVMs by running a closed loop on
-   * them, and every call runs a garbage collection in them. Add any link delays afterwards, because
-   * priming is faster without delays.
+   * them, and every call runs a garbage collection in them. Priming only has to get the code
+   * compiled, so it runs on the real disk. Add any link delays afterwards, for the same reason.
    */
   public void prepare(WarmUpLoad openLoop, WarmUpLoad closedLoop) throws InterruptedException {
     if (!isPrimed) {
+      DiskSpeed.real(cluster);
       warmUp.prime(
           openLoop,
           new WarmUpLoad(
@@ -134,6 +136,7 @@ public final class ClusterWarmUp {
                 primedNs = sample.p50Ns();
                 return sample;
               }));
+      DiskSpeed.simulated(cluster);
       isPrimed = true;
       if (warmUp.hasRunEnough()) {
         WARM_CLIENTS.add(cluster.backend().name());

@@ -29,6 +29,10 @@ public final class FsyncAgent {
   private static final long CALIBRATION_NS = 2_000_000_000L;
   private static final long LAST_STEP_NS = 100_000;
 
+  /** A suspended delay still waits, so that the code compiled meanwhile suits the real delay. */
+  private static final long SUSPENDED_NS = 2_000;
+
+  private static volatile long limitNs = Long.MAX_VALUE;
   private static volatile LongBuffer delaysNs = LongBuffer.allocate(0);
   private static volatile long lastDelayNs;
   private static volatile boolean hasExactTimers;
@@ -43,6 +47,10 @@ public final class FsyncAgent {
     jvm.redefineClasses(new ClassDefinition(Class.forName(CHANNEL), read(PATCH)));
   }
 
+  public static void suspend(boolean isSuspended) {
+    limitNs = isSuspended ? SUSPENDED_NS : Long.MAX_VALUE;
+  }
+
   static byte[] read(String resource) throws IOException {
     try (InputStream in = FsyncAgent.class.getResourceAsStream("/" + resource)) {
       return Objects.requireNonNull(in, resource).readAllBytes();
@@ -54,7 +62,7 @@ public final class FsyncAgent {
    * the delay still loses the data.
    */
   public static void pause() {
-    long delayNs = delaysNs.get(ThreadLocalRandom.current().nextInt(delaysNs.limit()));
+    long delayNs = Math.min(limitNs, delaysNs.get(ThreadLocalRandom.current().nextInt(delaysNs.limit())));
     lastDelayNs = delayNs;
     long endNs = System.nanoTime() + delayNs;
     while (endNs - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {

@@ -363,6 +363,10 @@ public final class Cluster implements AutoCloseable {
     return placement.of(node);
   }
 
+  boolean hasSimulatedDisk() {
+    return !placement.testbed().disk().jvmFlags().isEmpty();
+  }
+
   ServerSlot slot(NodeId node) {
     ServerSlot slot = nodes.get(node);
     if (slot == null) {

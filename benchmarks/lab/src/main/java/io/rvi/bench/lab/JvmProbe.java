@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.host.FsyncAgent;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -36,6 +37,10 @@ public final class JvmProbe {
       for (String request = requests.readLine(); request != null; request = requests.readLine()) {
         if (request.equals(ServerLine.COLLECT)) {
           System.gc();
+        }
+        if (request.equals(ServerLine.REAL_DISK) || request.equals(ServerLine.SIMULATED_DISK)) {
+          // Only a JVM with that agent gets these requests, so the class is on its path.
+          FsyncAgent.suspend(request.equals(ServerLine.REAL_DISK));
         }
         CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         long compilationMs = compiler == null ? 0 : compiler.getTotalCompilationTime();

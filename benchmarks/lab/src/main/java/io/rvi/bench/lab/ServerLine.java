@@ -25,6 +25,11 @@ record ServerLine(String event, String kind, String text) {
   /** Requests a garbage collection. The response has the same event name. */
   public static final String COLLECT = "collect";
 
+  /** Requests that a JVM with a simulated disk suspends its delay, and resumes it. */
+  public static final String REAL_DISK = "real-disk";
+
+  public static final String SIMULATED_DISK = "simulated-disk";
+
   /**
    * Requests a node of another cluster next to the running ones. The request name is followed by a
    * space and a {@link NodeFile} as JSON. The response's text is empty, or says why the node did

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.host.FsyncAgent;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeStatus;
@@ -165,6 +166,9 @@ public final class ServerProcess {
           print(new ServerLine(line, "", Long.toString(CompilationWatch.ownTotalMs())));
         } else if (line.equals(ServerLine.COLLECT)) {
           System.gc();
+          print(new ServerLine(line, "", ""));
+        } else if (line.equals(ServerLine.REAL_DISK) || line.equals(ServerLine.SIMULATED_DISK)) {
+          FsyncAgent.suspend(line.equals(ServerLine.REAL_DISK));
           print(new ServerLine(line, "", ""));
         } else if (line.startsWith(ServerLine.ADD_NODE + " ")) {
           server = start(line).map(server::and).orElse(server);
