@@ -26,6 +26,9 @@ final class ConfigCommand implements Callable<Integer> {
           "isr.min.insync.replicas",
           "recordBytes",
           "ratePerSecond",
+          "roundTrip",
+          "fsyncDelay",
+          "p99",
           "experiment",
           "repetitions",
           "work");

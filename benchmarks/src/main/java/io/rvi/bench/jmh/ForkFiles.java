@@ -1,5 +1,7 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.config.CellKeys;
+import java.util.Optional;
 import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.bundle.RunFiles;
@@ -128,6 +130,11 @@ public final class ForkFiles implements InternalProfiler {
   /** Returns the command's value of a key that no benchmark declares, or the key's default. */
   static String value(Setting<String> key) {
     return current.value(key);
+  }
+
+  /** The one-way delay of the links between nodes; empty for none. */
+  static Optional<String> linkDelay() {
+    return CellKeys.linkDelay(value(CellKeys.ROUND_TRIP));
   }
 
   static String hostsFile() {

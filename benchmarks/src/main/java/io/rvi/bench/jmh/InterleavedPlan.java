@@ -1,5 +1,9 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.spi.SettingType;
+import io.rvi.bench.plan.Workload;
+import io.rvi.bench.link.Delay;
+import java.util.Collections;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.WarmUpLimits;
 import io.rvi.bench.plan.Cell;
@@ -26,17 +30,29 @@ public final class InterleavedPlan {
 
   private InterleavedPlan() {}
 
+  /**
+   * The load on each cell.
+   *
+   * @param linkDelay the one-way delay between the nodes
+   */
+  public record Load(int ratePerSecond, int seconds, Workload workload, Optional<String> linkDelay) {}
+
   /** The launcher estimates a fork from the same plan that the fork runs. */
-  public static Plan of(
-      List<Cell> cells, int ratePerSecond, int warmUpSeconds, int seconds, long seed) {
+  public static Plan of(List<Cell> cells, Load load, int warmUpSeconds, long seed) {
     WarmUpLimits limits = JmhWarmUp.limits(warmUpSeconds);
     boolean isAutomatic = warmUpSeconds == JmhWarmUp.AUTOMATIC;
-    int rounds = rounds(ratePerSecond, seconds);
-    Duration leadIn = isAutomatic ? SLICE_LEAD_IN.multipliedBy(rounds) : limits.min();
+    int rounds = rounds(load.ratePerSecond, load.seconds);
+    Duration overLinks = load.linkDelay.map(Delay::parse).map(Slicing::leadIn).orElse(Duration.ZERO);
+    Duration leadIn =
+        isAutomatic
+            ? Collections.max(List.of(SLICE_LEAD_IN, overLinks)).multipliedBy(rounds)
+            : limits.min();
     LoadSpec loadSpec =
-        LoadSpec.builder(ratePerSecond)
+        LoadSpec.builder(load.ratePerSecond)
+            .workload(load.workload.equals(Workload.APPENDS) ? null : load.workload)
+            .linkDelay(load.linkDelay.orElse(null))
             .warmUp(leadIn)
-            .measured(Duration.ofSeconds(seconds))
+            .measured(Duration.ofSeconds(load.seconds))
             .resumeMax(Duration.ofSeconds(1))
             .lossRecords(0)
             .warmUpMax(isAutomatic ? limits.max() : null)
@@ -53,6 +69,12 @@ public final class InterleavedPlan {
             .loadSpec(loadSpec)
             .cells(cells)
             .load(scope));
+  }
+
+  /** Returns the workload that the parameters describe. */
+  public static Workload appends(String arrivals, Workload.Layout layout) {
+    return new Workload(
+        Workload.Kind.APPEND, SettingType.oneOf(Workload.Rhythm.class).parse(arrivals), layout);
   }
 
   /** The number of slices into which each load is divided. */

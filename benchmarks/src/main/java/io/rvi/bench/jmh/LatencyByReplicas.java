@@ -1,5 +1,7 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.finding.LoadFinding;
+import io.rvi.bench.plan.Workload;
 import io.rvi.bench.config.FlushChoices;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.experiment.jmh.TrialScores;
@@ -36,7 +38,8 @@ import org.openjdk.jmh.annotations.Warmup;
  * with fsync, are {@code isr.n3.group.p50}, {@code isr.n3.group.p99}, the baseline's {@code
  * isr.n3.group.floor.p50} and {@code isr.n3.group.floor.p99}, and the paired ratios {@code
  * raft.n3.group.p50.against-isr} and {@code raft.n3.group.p50.against-isr-flush-none}. If only one
- * flush class is measured, the names omit it, as in {@code isr.n3.p50}.
+ * flush class is measured, the names omit it, as in {@code isr.n3.p50}. A design that
+ * misses the rate has {@code mark.isr.n3.p50.saturated} instead.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p
  * backend=isr,raft -p replicas=1,3,5}
@@ -56,18 +59,23 @@ public class LatencyByReplicas {
    */
   public static final double THRESHOLDS = 0.25;
 
+  /** The default flush classes. */
+  public static final String FLUSH = "group+none";
+
   /** Runs one repetition on fresh clusters, and throws if any load failed. */
   @Benchmark
-  public Findings trial(Loads loads, WarmUpParams warmUp, TrialRun run) throws Exception {
+  public Findings trial(Loads loads, LayoutParams layout, WarmUpParams warmUp, TrialRun run) throws Exception {
     // Use a random seed, because forks must not all use the same order and a fork does not know its
     // own number. The plan records the seed.
     long seed = ThreadLocalRandom.current().nextInt();
-    Plan plan =
-        InterleavedPlan.of(
-            loads.cells(), loads.ratePerSecond, warmUp.warmUpSeconds, loads.seconds, seed);
+    Plan plan = InterleavedPlan.of(loads.cells(), loads.each(layout), warmUp.warmUpSeconds, seed);
     Findings findings = run.of(loads, plan, JvmSpec.DEFAULT.withThresholdScaling(THRESHOLDS));
     for (CellFinding finding : findings.cells()) {
-      JmhAudit.requireFigures(Objects.requireNonNull(finding.load()));
+      LoadFinding load = Objects.requireNonNull(finding.load());
+      // A design that misses the rate gets no latency, but must not cost the others theirs.
+      if (!load.saturated() || load.refusal() != null) {
+        JmhAudit.requireFigures(load);
+      }
     }
     TrialFigures.report(TrialScores.paired(plan, findings));
     return findings;
@@ -94,7 +102,7 @@ public class LatencyByReplicas {
      * The flush class. If several classes are joined by "+", each fork measures all of them,
      * interleaved.
      */
-    @Param("group+none")
+    @Param(FLUSH)
     public String flush = "";
 
     /**
@@ -114,6 +122,15 @@ public class LatencyByReplicas {
      */
     @Param("20")
     public int seconds;
+
+    /** The arrival pattern: constant, poisson (like independent users) or bursts (of ten). */
+    @Param("constant")
+    public String arrivals = "";
+
+    InterleavedPlan.Load each(LayoutParams layout) {
+      Workload workload = InterleavedPlan.appends(arrivals, layout.layout());
+      return new InterleavedPlan.Load(ratePerSecond, seconds, workload, ForkFiles.linkDelay());
+    }
 
     List<Cell> cells() {
       return ForkCells.measured(

@@ -51,8 +51,8 @@ import org.openjdk.jmh.annotations.Warmup;
  * milliseconds also delay bare sockets and files. A baseline of bare sockets and files is therefore
  * measured at the same rate just before and after the trial, and reported as {@code floor.p50} and
  * {@code floor.p99}. {@code p99.ratio} is the log's p99 divided by the baseline's. These three
- * results are reported only for appends with constant arrivals, one partition, one producer and no
- * consumers, and only if the baseline sustains the rate.
+ * results are reported only for appends with constant arrivals, one partition, one producer, no
+ * consumers and no {@code roundTrip}, and only if the baseline sustains the rate.
  *
  * <p>{@code operation=visible} times an append until a consumer has read the record. The consumer
  * has its own client, and polls again 1 ms after an empty read. {@code operation=read} times a read
@@ -124,6 +124,7 @@ public class OpenLoopLatency {
           .measured(Duration.ofSeconds(seconds))
           .resumeMax(Duration.ofSeconds(1))
           .warmUpMax(limits.max())
+          .linkDelay(ForkFiles.linkDelay().orElse(null))
           .workload(
               new Workload(
                   SettingType.oneOf(Workload.Kind.class).parse(operation),

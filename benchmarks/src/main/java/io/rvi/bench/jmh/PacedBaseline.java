@@ -53,6 +53,7 @@ final class PacedBaseline implements AutoCloseable {
   /** Returns empty if the baseline is disabled, does not apply, or fails with an I/O error. */
   private Optional<LoadResult> measure() throws InterruptedException {
     if (length.isZero()
+        || Loads.delay(loadSpec).isPresent()
         || loadSpec.ratePerSecond() > Loads.RECORDED_RATE_MAX
         || !Loads.workload(loadSpec).equals(Workload.APPENDS)) {
       return Optional.empty();

@@ -33,7 +33,10 @@ final class BenchmarkPlanTest {
 
   @ParameterizedTest
   @CsvSource({
-    "LatencyByReplicas -f 3 -p flush=none+group, LatencyByReplicas -p flush=none+group -p seconds=4 -f 5",
+    "LatencyByReplicas -f 3 -p flush=none+group, LatencyByReplicas -p flush=none+group -f 5 -p seconds=4",
+    "LatencyByReplicas -wi 3 -i 3 -f 1, LatencyByReplicas -f 5 -p seconds=4",
+    "OpenLoopLatency Failover -wi 3 -f 1, OpenLoopLatency Failover -f 5",
+    "-p replicas=3 -f 1, -p replicas=3 -f 5",
     "LatencyByReplicas -f 3 -p seconds=9, LatencyByReplicas -p seconds=9 -f 5",
     "Failover -f 1, Failover -f 2",
     "Failover -i 1, Failover -i 1 -f 5",
@@ -42,8 +45,10 @@ final class BenchmarkPlanTest {
     "OpenLoopLatency -p warmUpSeconds=1 -f 7, OpenLoopLatency -f 7 -p warmUpSeconds=-1"
   })
   void shouldSuggestTheSameQuestionWithCitableTimes(String typed, String citable) {
-    assertThat(plan(typed)).contains(" jmh " + citable + "\n");
-    assertThat(plan(citable)).contains("can be cited if it ends as VALID");
+    assertThat(plan("jmh " + typed)).contains(" jmh " + citable + "\n");
+    Typed advised = Typed.rvi(("plan jmh " + citable).split(" ", -1));
+    assertThat(advised.out()).contains("can be cited if it ends as VALID");
+    assertThat(advised.err()).isEmpty();
   }
 
   @ParameterizedTest

@@ -1,5 +1,8 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.figure.CitedFigure;
+import java.util.stream.Collectors;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -31,7 +34,7 @@ final class JmhBundleTest {
   @Test
   void shouldCiteAPairedRatioThatAForkMeasured() throws IOException {
     // At this rate, each turn's last append has 100 ms to end. A busy machine needs that long, and
-    // a fork that misses its rate fails.
+    // a design that misses its rate has no latency.
     Typed run =
         jmh(
             "LatencyByReplicas -p backend=isr,memory -p replicas=1,2 -p ratePerSecond=10 -p seconds=6"
@@ -66,6 +69,45 @@ final class JmhBundleTest {
             "Median latency relative to isr", "./rvi jmh LatencyByReplicas -p backend=isr,memory")
         .contains("Median latency (10 appends/s) |")
         .doesNotContain("Not answered by this run");
+  }
+
+  @Test
+  void shouldCountFailuresAndTimeTheDelayedLinksIfNoBenchmarkIsNamed() throws IOException {
+    Bundle bundle =
+        bundle(
+            jmh(
+                "-p backend=isr -p replicas=2 -p flush=none -p ratePerSecond=20 -p seconds=5"
+                    + " -p partitions=2 -p arrivals=poisson -p roundTrip=40ms -p warmUpSeconds=1"
+                    + " -f 1 -p rawDir="
+                    + temp.resolve("raw")));
+
+    Map<String, CitedFigure> figures =
+        bundle.figures().stream().collect(Collectors.toMap(one -> one.id().metric(), one -> one));
+    assertThat(figures)
+        .hasEntrySatisfying(
+            "FailuresTolerated.writesResumeAfter", one -> assertThat(one.value()).isEqualTo(1))
+        // A busy machine can only lengthen a round trip.
+        .hasEntrySatisfying(
+            "LatencyByReplicas.p50", one -> assertThat(one.value()).isGreaterThan(40));
+    assertThat(succeed("verify", bundle.directory().toString())).contains(bundle.id());
+  }
+
+  @Test
+  void shouldKeepTheOtherLatenciesIfOneDesignMissesTheRate() throws IOException {
+    // One append at a time, with a round trip each, cannot reach 40 a second on two replicas.
+    Bundle bundle =
+        bundle(
+            jmh(
+                "LatencyByReplicas -p backend=isr -p replicas=1,2 -p ratePerSecond=40 -p seconds=3"
+                    + " -p roundTrip=100ms -p settings=inFlight=1;batchBytes=1B -p warmUpSeconds=0"
+                    + " -f 1 -p rawDir="
+                    + temp.resolve("raw")));
+
+    assertThat(bundle.figures())
+        .filteredOn(one -> one.id().metric().equals("LatencyByReplicas.p50"))
+        .map(one -> one.id().cell() + (one.value() == null ? " " + one.marks() : ""))
+        .containsExactly("isr-n1-none-1024", "isr-n2-none-1024 [SATURATED]");
+    assertThat(succeed("verify", bundle.directory().toString())).contains(bundle.id());
   }
 
   @Test

@@ -25,10 +25,11 @@ final class LatencyByReplicasTest {
 
     loads.ratePerSecond = 5;
     loads.seconds = 3;
+    loads.arrivals = "constant";
     TrialRun run = new TrialRun();
     run.rawDir = temp.resolve("raw").toString();
     FutureTask<Findings> trial =
-        new FutureTask<>(() -> new LatencyByReplicas().trial(loads, new WarmUpParams(), run));
+        new FutureTask<>(() -> new LatencyByReplicas().trial(loads, new LayoutParams(), new WarmUpParams(), run));
     new Thread(trial, "trial").start();
 
     Waits.until("a node with lower thresholds", () -> hasNodeWithLowerThresholds(temp));

@@ -199,7 +199,7 @@ public final class RunKeys {
           "Whether nodes under load use the JVM's optimizing compiler, C2. Every preset turns it"
               + " on.");
 
-  static final Setting<Integer> COMPILE_THRESHOLD_PERCENT =
+  public static final Setting<Integer> COMPILE_THRESHOLD_PERCENT =
       KeyChecks.range(
           "compileThresholdPercent",
           100,

@@ -35,6 +35,11 @@ public final class Slicing {
     return Loads.withMeasured(loadSpec, Collections.min(List.of(needed, loadSpec.measured())));
   }
 
+  /** The shortest lead-in of a slice over links with this one-way delay. */
+  public static Duration leadIn(Delay linkDelay) {
+    return Duration.ofNanos(Math.round(LEAD_IN_ROUND_TRIPS * 2 * linkDelay.meanNs()));
+  }
+
   /**
    * Returns the largest number of rounds, up to {@code wanted}, that leaves each slice enough
    * appends and enough lead-in time. The result is never below {@code ROUNDS_MIN}.
@@ -44,7 +49,7 @@ public final class Slicing {
   public static int rounds(int wanted, double appends, Duration leadIn, Optional<Delay> linkDelay) {
     double byLinks =
         linkDelay
-            .map(delay -> leadIn.toNanos() / Math.max(1, LEAD_IN_ROUND_TRIPS * 2 * delay.meanNs()))
+            .map(delay -> (double) leadIn.toNanos() / Math.max(1, leadIn(delay).toNanos()))
             .orElse((double) wanted);
     return (int)
         Math.max(ROUNDS_MIN, Math.min(wanted, Math.min(appends / SLICE_APPENDS_MIN, byLinks)));

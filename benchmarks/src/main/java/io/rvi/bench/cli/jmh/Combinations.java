@@ -1,5 +1,6 @@
 package io.rvi.bench.cli.jmh;
 
+import io.rvi.bench.jmh.FailuresTolerated;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.jmh.BenchmarkSkips;
 import io.rvi.bench.jmh.ForkCells;
@@ -69,6 +70,9 @@ final class Combinations {
                 .toList();
       }
     }
+    if (options.isDefault() && Selection.is(entry, FailuresTolerated.class)) {
+      return DefaultBenchmarks.counts(options, entry.getUsername(), all);
+    }
     // With -f 0, the benchmark runs once in this JVM.
     int forks =
         Math.max(
@@ -87,7 +91,7 @@ final class Combinations {
         .toList();
   }
 
-  private static Map<String, String> with(Map<String, String> params, String name, String value) {
+  static Map<String, String> with(Map<String, String> params, String name, String value) {
     Map<String, String> more = new HashMap<>(params);
     more.put(name, value);
     return more;

@@ -101,16 +101,16 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
     if (isStopped) {
       return;
     }
+    format.iterationResult(benchmark, kind, number, result);
     boolean isWarmUpFork = benchmark.getForks() > 0 && begun <= benchmark.getWarmupForks();
     if (kind.getType() == IterationType.MEASUREMENT && !isWarmUpFork) {
       iterations.add(result);
       if (number == kind.getCount()) {
-        finished
-            .computeIfAbsent(benchmark, key -> new ArrayList<>())
-            .add(new BenchmarkResult(benchmark, List.copyOf(iterations)));
+        BenchmarkResult fork = new BenchmarkResult(benchmark, List.copyOf(iterations));
+        finished.computeIfAbsent(benchmark, key -> new ArrayList<>()).add(fork);
+        progress.forkEnded(new RunResult(benchmark, List.of(fork)));
       }
     }
-    format.iterationResult(benchmark, kind, number, result);
   }
 
   /**

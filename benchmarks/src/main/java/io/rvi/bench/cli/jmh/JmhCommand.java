@@ -26,8 +26,9 @@ public final class JmhCommand {
       Run JMH benchmarks, and write a result bundle. "java -jar benchmarks.jar" takes
       the same arguments and writes no bundle.
 
-        BENCHMARK                   Part of a name, or a regular expression (default:
-                                    LatencyByReplicas).
+        BENCHMARK                   Part of a name, or a regular expression. Without
+                                    one, the failures tolerated and the latency are
+                                    measured for each replica count.
         -l, -lp                     List the benchmarks, or those and their parameters.
         -p <name>=<a,b>             Set a parameter, such as backend or replicas.
         -f <count>                  Measure on this many fresh clusters.
@@ -48,6 +49,8 @@ public final class JmhCommand {
                                     "rvi run" does. RVI_* variables override the file,
                                     and -p and JMH's own options override both.
 
+        -p roundTrip=<time>         Simulate a network between the nodes. The keys
+                                    fsyncDelay and p99 work in the same way.
         -p workload=<file>          Set the parameters from an OpenMessaging Benchmark
                                     workload file.
         -p hosts=<a,b,c>            With -p topology=hosts, run the nodes on these SSH
@@ -123,11 +126,11 @@ public final class JmhCommand {
       options.showHelp();
       terminal.out().print(HELP);
       terminal.print(
-          "Unlike JMH itself, rvi runs only LatencyByReplicas if you name no benchmark.");
+          "If you name no benchmark, rvi runs only FailuresTolerated and LatencyByReplicas.");
       return ExitCode.FINE;
     }
     TypedCommand typed =
-        new TypedCommand(launcher + (writesBundle() ? " jmh" : ""), arguments, environment);
+        new TypedCommand(launcher + (writesBundle() ? " jmh" : ""), arguments, environment, writesBundle());
     return start(options, forJmh, file, typed);
   }
 
@@ -183,7 +186,7 @@ public final class JmhCommand {
       new Runner(options).listWithParams(options);
       return ExitCode.FINE;
     }
-    JmhPreview preview = new JmhPreview(planned, typed, writesBundle());
+    JmhPreview preview = new JmhPreview(planned, typed);
     if (purpose == Purpose.PLAN) {
       OptionAdvice.warnings(planned).forEach(this::warn);
       JmhSettings settings = new JmhSettings(planned, null);

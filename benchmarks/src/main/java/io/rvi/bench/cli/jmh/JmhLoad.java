@@ -109,7 +109,7 @@ final class JmhLoad {
     Setting<Integer> own = CellKeys.LATENCY_REPETITIONS;
     boolean isOwn = layers.isUsers(own) && layers.value(own) > 0;
     Setting<Integer> key =
-        choose(isOwn && selectsOnly(new LatencyExperiment()), own, RunKeys.REPETITIONS);
+        choose(isOwn && (request.isDefault() || selectsOnly(new LatencyExperiment())), own, RunKeys.REPETITIONS);
     return takes(key) && !isOverridden(key, "-f") ? layers.value(key) : null;
   }
 
@@ -250,7 +250,8 @@ final class JmhLoad {
 
   private void noteUnused(Setting<?> key, Predicate<Benchmark> usesIt) {
     List<Benchmark> others = request.benchmarks().stream().filter(usesIt.negate()).toList();
-    if (!others.isEmpty()) {
+    boolean isUsed = others.size() < request.benchmarks().size();
+    if (!others.isEmpty() && !(request.isDefault() && isUsed)) {
       note(key, Kind.UNUSED, "not used by " + names(others));
     }
   }

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli.jmh;
 
+import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
@@ -73,7 +74,7 @@ final class JmhOptions extends CommandLineOptions {
   private final TreeMap<String, List<String>> configured = new TreeMap<>();
   private final TreeSet<String> explicitNames = new TreeSet<>();
   private final ArrayList<String> tableWarnings = new ArrayList<>();
-  private final boolean runsDefaultBenchmark;
+  private final boolean isDefault;
   private String home = "";
   private String output = "";
   private ForkFiles.Places places = ForkFiles.Places.NONE;
@@ -92,7 +93,7 @@ final class JmhOptions extends CommandLineOptions {
 
   JmhOptions(List<String> arguments) throws CommandLineOptionException {
     super(withDefaults(arguments));
-    runsDefaultBenchmark = selectsNothing(new CommandLineOptions(arguments.toArray(String[]::new)));
+    isDefault = selectsNothing(new CommandLineOptions(arguments.toArray(String[]::new)));
     // JMH cannot list the parameter names that it parsed, so test each argument to see whether it
     // names a parameter.
     for (String argument : arguments) {
@@ -119,7 +120,7 @@ final class JmhOptions extends CommandLineOptions {
       all.addAll(List.of("-foe", "true"));
     }
     if (selectsNothing(given)) {
-      all.add(0, LatencyByReplicas.class.getSimpleName());
+      all.addAll(0, List.of(DefaultBenchmarks.COUNTS, DefaultBenchmarks.LATENCY));
     }
     all.addAll(arguments);
     return all.toArray(String[]::new);
@@ -132,8 +133,9 @@ final class JmhOptions extends CommandLineOptions {
         && !given.shouldListWithParams();
   }
 
-  boolean runsDefaultBenchmark() {
-    return runsDefaultBenchmark;
+  /** Whether the command names no benchmark, and so runs the {@link DefaultBenchmarks}. */
+  boolean isDefault() {
+    return isDefault;
   }
 
   /**
@@ -175,7 +177,7 @@ final class JmhOptions extends CommandLineOptions {
             Lab.backends(),
             new ConfigSources(file, environment, keys),
             this::explicit,
-            new JmhRequest(new Selection(this).benchmarks(this), typedCounts()));
+            new JmhRequest(new Selection(this).benchmarks(this), typedCounts(), isDefault));
     iterations = parameters.iterations();
     home = UserPaths.home(environment);
     hasFile = file != null;
@@ -321,6 +323,15 @@ final class JmhOptions extends CommandLineOptions {
 
   String fsyncDelay() {
     return places.value(FsyncDelay.KEY);
+  }
+
+  /** The one-way delay of the links between nodes; empty for none. */
+  java.util.Optional<String> linkDelay() {
+    return CellKeys.linkDelay(places.value(CellKeys.ROUND_TRIP));
+  }
+
+  boolean writesBundle() {
+    return !output.isEmpty();
   }
 
   /** See {@link JmhParameters#forkKeys}. */

@@ -51,8 +51,10 @@ public final class JmhParameters {
    * each with a test of whether its value has any effect. {@code -p} accepts these keys, a fork can
    * read them, and the bundle records them.
    */
-  public static final Map<Setting<String>, Predicate<String>> FORK_KEYS =
-      Map.of(FsyncDelay.KEY, FsyncDelay::delays);
+  public static final Map<Setting<?>, Predicate<String>> FORK_KEYS =
+      Map.of(FsyncDelay.KEY, FsyncDelay::delays,
+          CellKeys.ROUND_TRIP, text -> CellKeys.linkDelay(text).isPresent(),
+          RunKeys.P99_LIMIT, text -> !RunKeys.P99_LIMIT.parse(text).isZero());
 
   /** Maps JMH parameters to the corresponding keys of a workload file. */
   private static final Map<String, Setting<?>> WORKLOAD =
@@ -115,6 +117,7 @@ public final class JmhParameters {
     }
     this.explicit = explicit;
     layers.share(backends(), problems);
+    UnappliedKeys.refuse(layers, request, problems);
     problems.throwIfAny();
     used.add(RunKeys.BACKEND_PATH.key());
     map("backend", RunKeys.BACKEND, names -> names);
@@ -206,11 +209,11 @@ public final class JmhParameters {
    */
   public List<Assignment> forkKeys() {
     Origin origin = new Origin(Origin.Kind.COMMAND_LINE, "");
-    return FORK_KEYS.entrySet().stream()
-        .filter(key -> key.getValue().test(layers.value(key.getKey())))
-        .map(Map.Entry::getKey)
-        .sorted(Comparator.comparing(Setting::key))
-        .map(key -> new Assignment(key.key(), layers.value(key), origin, key.meaning(), true))
+    return layers.assignments(List.of()).stream()
+        .filter(one -> FORK_KEYS.entrySet().stream()
+            .anyMatch(key -> key.getKey().key().equals(one.key()) && key.getValue().test(one.text())))
+        .sorted(Comparator.comparing(Assignment::key))
+        .map(one -> new Assignment(one.key(), one.text(), origin, one.meaning(), true))
         .toList();
   }
 
@@ -245,7 +248,7 @@ public final class JmhParameters {
       return "not used, because only \"rvi jmh\" writes a bundle";
     }
     if (key.equals(RunKeys.PRESET.key())) {
-      return "JMH uses only the preset's backend settings";
+      return "JMH uses only the preset's network, disk and backend settings";
     }
     return layers.backends().stream().anyMatch(backend -> key.startsWith(backend + "."))
         ? "not used, because that backend is not selected"

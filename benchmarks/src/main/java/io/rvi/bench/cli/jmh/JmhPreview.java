@@ -23,28 +23,22 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /** Describes a JMH command before it runs: its duration, what can be cited, and its forks. */
 final class JmhPreview {
-  private static final String SECONDS = "seconds";
-
-  /** Four seconds give each load eight turns, so that one disturbed turn moves no median. */
-  private static final int SECONDS_MIN = 4;
-
   private final PlannedCommand planned;
   private final JmhOptions options;
   private final TypedCommand typed;
-  private final boolean writesBundle;
   private final List<Combination> combinations;
   private final List<String> obstacles = new ArrayList<>();
   private final List<ArgumentEdit> remedies = new ArrayList<>();
 
-  JmhPreview(PlannedCommand planned, TypedCommand typed, boolean writesBundle) {
+  JmhPreview(PlannedCommand planned, TypedCommand typed) {
     this.planned = planned;
     this.options = planned.options();
     this.typed = typed;
-    this.writesBundle = writesBundle;
     this.combinations = planned.combinations();
     checkForks();
     checkTopology();
     checkWarmUp();
+    checkIterations();
   }
 
   /** Returns what {@code rvi plan} prints. */
@@ -65,10 +59,11 @@ final class JmhPreview {
       lines.add("Its times cannot be cited, because " + String.join(" and ", obstacles) + ".");
     }
     if (!obstacles.isEmpty() && combinations.stream().noneMatch(JmhPreview::needsOneJvm)) {
-      TypedCommand citable = shortestLoads().map(typed::with).orElse(typed);
+      TypedCommand citable = typed;
       for (ArgumentEdit remedy : remedies) {
         citable = citable.with(remedy);
       }
+      citable = citable.plan().flatMap(JmhPreview::shortestLoads).map(citable::with).orElse(citable);
       lines.add(
           citable
               .range()
@@ -84,11 +79,6 @@ final class JmhPreview {
   /** Returns what a command prints before its first fork: its duration, and a quicker command. */
   List<String> announcement() throws IOException {
     List<String> lines = new ArrayList<>();
-    if (options.runsDefaultBenchmark()) {
-      lines.add(
-          "No benchmark is named, so LatencyByReplicas runs. To count the failures tolerated, use:");
-      lines.add("  " + typed.program() + " FailuresTolerated -p replicas=1,2,3,5 -f 1");
-    }
     lines.add("Expected duration: " + planned.agenda().range().explained());
     List<String> shorter = shorterLoads();
     lines.addAll(shorter.isEmpty() ? firstLook() : shorter);
@@ -107,7 +97,7 @@ final class JmhPreview {
 
   /** Offers shorter loads if the command is citable and would stay so, and otherwise nothing. */
   private List<String> shorterLoads() throws IOException {
-    Optional<TypedCommand> shorter = shortestLoads().map(typed::with);
+    Optional<TypedCommand> shorter = shortestLoads(planned).map(typed::with);
     if (!obstacles.isEmpty() || shorter.isEmpty()) {
       return List.of();
     }
@@ -120,35 +110,17 @@ final class JmhPreview {
         shorter.get().text());
   }
 
-  /**
-   * Shortens the default loads of {@link LatencyByReplicas} until all forks together have just
-   * enough appends for a p99. A length that the user has chosen stays. Only a bundle pools the
-   * forks' appends, and only if each fork ran one trial.
-   */
-  private Optional<ArgumentEdit> shortestLoads() {
-    boolean isPooled =
-        writesBundle
-            && options.getMeasurementIterations().orElse(1) == 1
-            && options.getMeasurementBatchSize().orElse(1) == 1
-            && options.getWarmupIterations().orElse(0) == 0
-            && options.getWarmupForkCount().orElse(0) == 0;
-    if (!isPooled
-        || options.getParameter(SECONDS).hasValue()
-        || !combinations.stream().allMatch(Combination::isPaired)) {
+  /** Shortens the default loads of {@link LatencyByReplicas} as far as a pooled p99 allows. */
+  private static Optional<ArgumentEdit> shortestLoads(PlannedCommand command) {
+    JmhOptions options = command.options();
+    List<Combination> combinations = command.combinations();
+    if (!ShortestLoads.poolsForks(options) || !combinations.stream().allMatch(Combination::isPaired)) {
       return Optional.empty();
     }
-    return IntStream.range(SECONDS_MIN, combinations.get(0).number(SECONDS))
-        .filter(seconds -> combinations.stream().allMatch(one -> carriesP99(one, seconds)))
-        .mapToObj(seconds -> ArgumentEdit.ofParameter(SECONDS, Integer.toString(seconds)))
+    return ShortestLoads.seconds(options, combinations).stream()
+        .filter(seconds -> seconds < combinations.get(0).number(ShortestLoads.SECONDS))
+        .mapToObj(seconds -> ArgumentEdit.ofParameter(ShortestLoads.SECONDS, "" + seconds))
         .findFirst();
-  }
-
-  private static boolean carriesP99(Combination one, int seconds) {
-    int rate = one.number("ratePerSecond");
-    int rounds = InterleavedPlan.rounds(rate, seconds);
-    // A slice holds a whole number of appends.
-    long perFork = (long) rate * seconds / rounds * rounds;
-    return SampleSize.carries(0.99, perFork * Math.max(one.forks(), CitingRule.MEASUREMENTS_MIN));
   }
 
   private static String describe(Agenda.Item<Combination> item) {
@@ -167,7 +139,9 @@ final class JmhPreview {
   }
 
   private boolean lacksForks(BenchmarkListEntry entry) {
+    // The default benchmarks show only the counts of their failure trials.
     return combinations.stream()
+        .filter(one -> one.isPaired() || !options.isDefault())
         .anyMatch(
             one -> one.benchmark().equals(entry.getUsername()) && one.forks() < forksNeeded(entry));
   }
@@ -179,6 +153,15 @@ final class JmhPreview {
         .filter(forks -> CitingRule.isEnough(forks * perFork, forks))
         .findFirst()
         .orElse(CitingRule.MEASUREMENTS_MIN);
+  }
+
+  /** Further iterations of a trial add no fork, so the shortest citable command has none. */
+  private void checkIterations() {
+    if (planned.selection().entries().stream().allMatch(OptionAdvice::startsClusterInEachIteration)) {
+      remedies.add(0, ArgumentEdit.ofOptions("wi|w|i|r"));
+    } else if (planned.selection().entries().stream().anyMatch(OptionAdvice::startsClusterInEachIteration)) {
+      remedies.add(0, ArgumentEdit.ofOptions("wi"));
+    }
   }
 
   private void checkTopology() {

@@ -1,5 +1,9 @@
 package io.rvi.bench.cli.jmh;
 
+import org.openjdk.jmh.results.RunResult;
+import io.rvi.bench.experiment.jmh.JmhResults;
+import io.rvi.bench.experiment.jmh.ForkFigures;
+import io.rvi.bench.bundle.Json;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.jmh.StandIns;
 import io.rvi.bench.run.Agenda;
@@ -50,6 +54,14 @@ final class JmhProgress implements AutoCloseable {
     }
   }
 
+  /** Prints a fork's main figures, unless JMH's log shows them. */
+  void forkEnded(RunResult fork) {
+    if (replacesLog) {
+      JmhResults own = new JmhResults(combinations, Json.parse(JmhSession.json(List.of(fork))));
+      ForkFigures.lines(own).forEach(line -> progress.say("  " + line));
+    }
+  }
+
   private void show(String name) {
     if (replacesLog) {
       progress.say("Fork " + begun + " of " + forks.size() + ": " + name);
@@ -62,14 +74,15 @@ final class JmhProgress implements AutoCloseable {
   private String name(Combination one) {
     return one.name()
         + one.params().entrySet().stream()
-            .filter(param -> isVaried(param.getKey(), param.getValue()))
+            .filter(param -> isVaried(one.benchmark(), param.getKey(), param.getValue()))
             .map(param -> " " + param.getKey() + "=" + shown(param.getKey(), param.getValue()))
             .collect(Collectors.joining());
   }
 
-  private boolean isVaried(String key, String value) {
+  private boolean isVaried(String benchmark, String key, String value) {
     return combinations.stream()
-        .anyMatch(one -> !one.params().getOrDefault(key, value).equals(value));
+        .filter(one -> one.benchmark().equals(benchmark))
+.anyMatch(one -> !value.equals(one.params().get(key)));
   }
 
   /** Lines beside JMH's log may be saved with it, so they withhold the same values. */

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli.jmh;
 
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.config.Problems;
@@ -74,9 +75,11 @@ final class JmhSession {
 
     this.shared = SharedResults.of(options);
     withholdFromLogs();
-    if (FsyncDelay.delays(options.fsyncDelay())) {
-      this.warnings.add(
-          "JMH's own results do not mention the " + Figures.simulatedDisk(options.fsyncDelay()));
+    if (resultFile().isPresent() || !options.writesBundle()) {
+      options.forkKeys().stream()
+          .filter(one -> !one.key().equals(RunKeys.P99_LIMIT.key()))
+          .map(one -> "JMH's own results do not mention " + one.key() + "=" + one.text())
+          .forEach(this.warnings::add);
     }
   }
 
@@ -197,7 +200,7 @@ final class JmhSession {
       if (lab != null) {
         shareClasses(lab);
       }
-      return planned.skipsForks()
+      return planned.runsSeparately()
           ? SeparateRuns.run(options, planned.combinations(), forks)
           : new Runner(new RunnerOptions(options, shared), forks).run();
     } catch (IndexOutOfBoundsException e) {

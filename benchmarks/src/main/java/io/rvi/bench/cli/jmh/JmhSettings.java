@@ -224,7 +224,7 @@ final class JmhSettings {
             .distinct()
             .sorted(Comparator.comparing(fork -> fork.cell().topology() != Topology.EMBEDDED))
             .toList();
-    LoadSpec noLoad = LoadSpec.builder(1).lossRecords(0).build();
+    LoadSpec noLoad = LoadSpec.builder(1).lossRecords(0).linkDelay(options.linkDelay().orElse(null)).build();
     RunConfig config = config();
     Plan plan =
         Planner.plan(Plan.builder("jmh").seed(config.seed()).loadSpec(noLoad))
@@ -319,7 +319,9 @@ final class JmhSettings {
    */
   private String command() {
     List<String> words = new ArrayList<>(List.of("./rvi", "jmh"));
-    options.getIncludes().forEach(pattern -> words.add(ShellWords.quoted(pattern)));
+    if (!options.isDefault()) {
+      options.getIncludes().forEach(pattern -> words.add(ShellWords.quoted(pattern)));
+    }
     options.getExcludes().forEach(pattern -> words.add("-e " + ShellWords.quoted(pattern)));
     Set<String> names = new TreeSet<>(values.keySet());
     names.removeAll(Set.of(Combination.BACKENDS, Combination.REPLICA_COUNTS));

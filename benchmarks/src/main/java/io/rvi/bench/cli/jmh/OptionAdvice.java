@@ -19,9 +19,7 @@ final class OptionAdvice {
       planned.coldWarmUps().stream()
           .filter(cold -> cold.entry().equals(entry))
           .forEach(cold -> warnings.add(coldJvms(options, cold, isTrial)));
-      if (isTrial
-          && options.getWarmupIterations().orElse(0) > 0
-          && !Selection.is(entry, Failover.class)) {
+      if (startsClusterInEachIteration(entry) && options.getWarmupIterations().orElse(0) > 0) {
         warnings.add(
             "-wi discards whole trials of "
                 + Selection.name(entry)
@@ -33,6 +31,10 @@ final class OptionAdvice {
       }
     }
     return List.copyOf(warnings);
+  }
+
+  static boolean startsClusterInEachIteration(BenchmarkListEntry entry) {
+    return Selection.isTrial(entry) && !Selection.is(entry, Failover.class);
   }
 
   private static String coldJvms(JmhOptions options, ColdWarmUp cold, boolean isTrial) {

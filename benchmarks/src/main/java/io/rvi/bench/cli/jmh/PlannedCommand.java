@@ -25,7 +25,7 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  *
  * @param agenda the forks of the combinations of which at least one cell can be measured
  * @param skips the distinct reasons for which cells are left out
- * @param skipsForks whether JMH must be kept from starting some combinations, which have no cell
+ * @param runsSeparately whether the combinations and their forks differ from what JMH would cross
  */
 record PlannedCommand(
     JmhOptions options,
@@ -33,7 +33,7 @@ record PlannedCommand(
     Agenda<Combination> agenda,
     List<ColdWarmUp> coldWarmUps,
     List<Skip> skips,
-    boolean skipsForks) {
+    boolean runsSeparately) {
 
   /**
    * A class data sharing archive is built only if the trials start at least this many nodes in
@@ -72,7 +72,7 @@ record PlannedCommand(
         new Agenda<>(List.copyOf(items), List.of(), sharesClasses, nodeHeapBytes),
         List.copyOf(cold),
         List.copyOf(skips),
-        items.size() < asked);
+        items.size() < asked || options.isDefault());
   }
 
   /** An archive helps only the two benchmarks that start many servers in each fork. */

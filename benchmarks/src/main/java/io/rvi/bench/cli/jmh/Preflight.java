@@ -1,5 +1,10 @@
 package io.rvi.bench.cli.jmh;
 
+import io.rvi.bench.experiment.latency.LatencyExperiment;
+import io.rvi.bench.config.CellKeys;
+import io.rvi.bench.plan.CellSettings;
+import io.rvi.bench.plan.Cell;
+import io.rvi.spi.Feature;
 import io.rvi.api.Flush;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.FlushChoices;
@@ -74,6 +79,7 @@ final class Preflight {
     preflight.checkFlushLists();
     preflight.problems.throwIfAny();
     preflight.chooseDeployments();
+    preflight.pairFlushClasses();
     preflight.problems.throwIfAny();
     preflight.embedIfNeeded();
     KeyChecks.limitCells(Combinations.count(options, selection));
@@ -82,6 +88,7 @@ final class Preflight {
     preflight.checkClusters();
     preflight.checkWorkload();
     preflight.problems.throwIfAny();
+    preflight.chooseLength();
     PlannedCommand planned = PlannedCommand.of(options, selection);
     preflight.checkPlan(planned);
     preflight.checkJvmOptions();
@@ -100,11 +107,26 @@ final class Preflight {
           .findFirst()
           .ifPresent(why -> problems.add("fsyncDelay: " + why));
     }
+    options.linkDelay().ifPresent(delay -> checkLinks(planned.cells(), delay));
     problems.throwIfAny();
     warnings.addAll(planned.tableWarnings());
     new LogGrowthCheck(planned.agenda(), REMEDIES)
         .results()
         .forEach(poor -> warnings.add(poor.text()));
+  }
+
+  private void checkLinks(List<Cell> cells, String delay) {
+    cells.stream()
+        .filter(cell -> cell.replicas() > 1)
+        .flatMap(
+            cell ->
+                BackendSupport.of(cell.backend())
+                    .lacks(Feature.LINK_FAULTS)
+                    .map(why -> why + "; remove the key or backend " + cell.backend())
+                    .or(() -> LatencyExperiment.tooDistant(delay, cell.backend(), CellSettings.failureDetection(cell)))
+                    .stream())
+        .findFirst()
+        .ifPresent(why -> problems.add(CellKeys.ROUND_TRIP.key() + ": " + why));
   }
 
   private void checkJvmOptions() {
@@ -175,6 +197,27 @@ final class Preflight {
         List.of(String.join(ForkCells.AND, FlushChoices.completed(choices, hasFlush))));
   }
 
+  /** The default benchmarks give one table, so each fork measures all of its flush classes. */
+  private void pairFlushClasses() {
+    if (options.isDefault()) {
+      Collection<String> given =
+          options.getParameter(Combination.FLUSH).orElse(List.of(DefaultBenchmarks.FLUSH));
+      options.narrow(Combination.FLUSH, List.of(DefaultBenchmarks.joined(given.stream())));
+    }
+  }
+
+  private void chooseLength() {
+    if (options.isDefault()) {
+      List<Combination> paired =
+          selection.entries().stream()
+              .flatMap(entry -> Combinations.of(options, entry).stream())
+              .filter(Combination::isPaired)
+              .toList();
+      ShortestLoads.seconds(options, paired)
+          .ifPresent(seconds -> options.narrow(ShortestLoads.SECONDS, List.of("" + seconds)));
+    }
+  }
+
   private void embedIfNeeded() {
     if (!List.copyOf(values("topology")).equals(List.of("processes"))) {
       return;
@@ -202,7 +245,7 @@ final class Preflight {
   }
 
   private void checkFlushLists() {
-    if (!isPaired()
+    if (!isPaired() && !options.isDefault()
         && options.getParameter(Combination.FLUSH).orElse(List.of()).stream()
             .anyMatch(text -> ForkCells.split(text).size() > 1)) {
       problems.add(
@@ -311,16 +354,10 @@ final class Preflight {
 
   private void checkWorkload() {
     for (Setting<Integer> key : WorkloadKeys.LAYOUT) {
-      if (largest(key.key()) > key.parse(key.defaultText())) {
-        warnUnused(key.key());
+      List<String> others = selection.without(key.key());
+      if (largest(key.key()) > key.parse(key.defaultText()) && !others.isEmpty() && !options.isDefault()) {
+        problems.add(key.key() + ": " + UnappliedKeys.complaint(others));
       }
-    }
-  }
-
-  private void warnUnused(String parameter) {
-    List<String> benchmarks = selection.without(parameter);
-    if (!benchmarks.isEmpty()) {
-      warnings.add(parameter + ": not used by " + String.join(", ", benchmarks));
     }
   }
 

@@ -45,6 +45,9 @@ final class SeparateRuns {
             .parent(options)
             .exclude("^(?!" + Pattern.quote(one.benchmark()) + "$)");
     one.params().forEach(only::param);
+    if (options.forks()) {
+      only.forks(one.forks());
+    }
     return only.build();
   }
 }

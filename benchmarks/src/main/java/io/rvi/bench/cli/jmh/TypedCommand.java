@@ -19,10 +19,10 @@ import org.openjdk.jmh.runner.options.CommandLineOptionException;
  *
  * @param program the start of the line, up to the arguments
  */
-record TypedCommand(String program, List<String> arguments, Map<String, String> environment) {
+record TypedCommand(String program, List<String> arguments, Map<String, String> environment, boolean writesBundle) {
 
   TypedCommand with(ArgumentEdit edit) {
-    return new TypedCommand(program, edit.apply(arguments), environment);
+    return new TypedCommand(program, edit.apply(arguments), environment, writesBundle);
   }
 
   /** The command as an indented line that can be pasted into a shell. */
@@ -34,11 +34,15 @@ record TypedCommand(String program, List<String> arguments, Map<String, String> 
             .collect(Collectors.joining());
   }
 
+  Optional<TimeRange> range() throws IOException {
+    return plan().map(planned -> planned.agenda().range());
+  }
+
   /**
-   * Estimates the command. The result is empty if the command would be refused, or if its
+   * Plans the command. The result is empty if the command would be refused, or if its
    * configuration comes from a pipe, which cannot be read a second time.
    */
-  Optional<TimeRange> range() throws IOException {
+  Optional<PlannedCommand> plan() throws IOException {
     List<String> forJmh = new ArrayList<>(arguments);
     Path typed = JmhOptions.removeFile(forJmh);
     Path file = typed == null ? null : UserPaths.expand(typed, UserPaths.home(environment));
@@ -47,9 +51,9 @@ record TypedCommand(String program, List<String> arguments, Map<String, String> 
     }
     try {
       JmhOptions options = new JmhOptions(forJmh);
-      options.configure(file, environment, true);
+      options.configure(file, environment, writesBundle);
       return Optional.of(
-          Preflight.plan(options, new Selection(options), warning -> {}).agenda().range());
+          Preflight.plan(options, new Selection(options), warning -> {}));
     } catch (CommandLineOptionException | ConfigException refused) {
       return Optional.empty();
     }

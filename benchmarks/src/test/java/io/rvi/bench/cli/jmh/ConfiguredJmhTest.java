@@ -1,5 +1,7 @@
 package io.rvi.bench.cli.jmh;
 
+import java.util.HashSet;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.ConfigException;
@@ -60,6 +62,9 @@ final class ConfiguredJmhTest {
 
   private static final String LOAD = "ratePerSecond: 40;duration: 2s;repetitions: 2;warmup: 1s";
 
+  /** The keys that the benchmark has refused, although their values were valid. */
+  private final Set<String> refused = new HashSet<>();
+
   @TempDir private Path directory;
 
   /** A checked command line, with the warnings that rvi gives for it. */
@@ -81,7 +86,7 @@ final class ConfiguredJmhTest {
       return List.of(
           combinations(),
           arguments(),
-          options().fsyncDelay(),
+          options().forkKeys(),
           options().output(),
           List.copyOf(planned.selection().values(options(), "dataDir")));
     }
@@ -136,7 +141,9 @@ final class ConfiguredJmhTest {
     for (Map.Entry<String, Setting<?>> key : keys.entrySet()) {
       Optional<Asked> changed = change(key.getKey(), key.getValue(), benchmark);
       if (changed.isEmpty()) {
-        untried.add(key.getKey());
+        if (!refused.contains(key.getKey())) {
+          untried.add(key.getKey());
+        }
       } else if (changed.get().effect().equals(plain) && !changed.get().warnsOf(key.getKey())) {
         ignored.add(key.getKey());
       }
@@ -157,6 +164,9 @@ final class ConfiguredJmhTest {
         }
       } catch (SettingException | ConfigException unsuitable) {
         // The next value may suit this key.
+        if (String.valueOf(unsuitable.getMessage()).contains("cannot apply it")) {
+          refused.add(key);
+        }
       }
     }
     return Optional.empty();

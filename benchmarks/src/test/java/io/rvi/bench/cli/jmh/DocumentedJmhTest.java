@@ -70,6 +70,17 @@ final class DocumentedJmhTest {
     ObjectNode plan = Question.parsePlan(Objects.requireNonNull(json));
     plan.remove("changedParameters");
     plan.findValues("params").forEach(one -> ((ObjectNode) one).remove(Combination.DEPLOYMENTS));
+    // The published bundle predates these parameters, and ran with their defaults.
+    Map<String, String> added =
+        Map.of("partitions", "1", "producers", "1", "consumers", "0", "arrivals", "constant");
+    for (JsonNode params : plan.findValues("params")) {
+      added.forEach(
+          (name, usual) -> {
+            if (params.path(name).asString("").equals(usual)) {
+              ((ObjectNode) params).remove(name);
+            }
+          });
+    }
     return plan;
   }
 }

@@ -28,7 +28,7 @@ final class JmhOptionsTest {
         options(
             "backend: isr\nreplicas: 2\nrecordBytes: 2KiB",
             Map.of("RVI_BACKEND", "raft", "RVI_REPLICAS", "4"),
-            "-p replicas=1,5");
+            "AppendLatency -p replicas=1,5");
 
     assertThat(options.getParameter("recordBytes").get()).containsExactly("2048");
     assertThat(options.getParameter("backend").get()).containsExactly("raft");
@@ -119,11 +119,11 @@ final class JmhOptionsTest {
 
   @Test
   void shouldWarnOfEverythingThatHasNoEffect() throws Exception {
-    options("linkDelay: 5ms\nisr.linger: 1ms", Map.of(), "AppendLatency -p backend=raft");
+    options("slowTime: 5s\nisr.linger: 1ms", Map.of(), "AppendLatency -p backend=raft");
 
     assertThat(warnings)
         .satisfiesExactly(
-            warning -> assertThat(warning).contains("linkDelay (file", "not used by JMH"),
+            warning -> assertThat(warning).contains("slowTime (file", "not used by JMH"),
             warning -> assertThat(warning).contains("isr.linger (file", "not selected"));
   }
 
@@ -282,7 +282,7 @@ final class JmhOptionsTest {
   @Test
   void shouldSelectLatencyByReplicasUnlessABenchmarkIsNamedOrListed() throws Exception {
     assertThat(new JmhOptions(List.of("-f", "3")).getIncludes())
-        .containsExactly("LatencyByReplicas");
+        .containsExactly("FailuresTolerated", "LatencyByReplicas");
     assertThat(new JmhOptions(List.of("Read")).getIncludes()).containsExactly("Read");
     assertThat(new JmhOptions(List.of("-lp")).getIncludes()).isEmpty();
   }
@@ -305,10 +305,7 @@ final class JmhOptionsTest {
   }
 
   @Test
-  void shouldNameBenchmarksThatIgnoreTheWorkloadAndRefuseAnImpossibleOne() throws Exception {
-    options("partitions: 4", Map.of(), "AppendLatency ReadLatency");
-
-    assertThat(warnings).containsExactly("partitions: not used by ReadLatency");
+  void shouldSkipOrRefuseAnImpossibleWorkload() throws Exception {
     options("consumers: 2", Map.of(), "OpenLoopLatency -p partitions=1,4");
     assertThat(warnings).anyMatch(one -> one.startsWith("OpenLoopLatency skips consumers=2"));
     assertThatThrownBy(() -> options("consumers: 2", Map.of(), "OpenLoopLatency -p partitions=1"))

@@ -1,5 +1,7 @@
 package io.rvi.bench.cli.jmh;
 
+import io.rvi.bench.jmh.LatencyByReplicas;
+import io.rvi.bench.plan.Workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -75,7 +77,7 @@ final class JmhSetupTest {
     List<Cell> cells =
         combinations(options("LatencyByReplicas -p topology=embedded")).get(0).cells();
 
-    Plan plan = InterleavedPlan.of(cells, rate, JmhWarmUp.AUTOMATIC, seconds, 1);
+    Plan plan = InterleavedPlan.of(cells, new InterleavedPlan.Load(rate, seconds, Workload.APPENDS, Optional.empty()), JmhWarmUp.AUTOMATIC, 1);
 
     assertThat(Pairing.applies(plan) && Pairing.isInOneJvm(plan)).isTrue();
     assertThat(run)
@@ -170,7 +172,7 @@ final class JmhSetupTest {
 
     Options narrowed = SeparateRuns.narrowed(options, one);
 
-    assertThat(plan(options).skipsForks()).isTrue();
+    assertThat(plan(options).runsSeparately()).isTrue();
     assertThat(narrowed.getParameter("backend").get()).containsExactly("isr");
     assertThat(narrowed.getParameter("replicas").get()).containsExactly("3");
     assertThat(narrowed.getProfilers()).hasSameSizeAs(options.getProfilers());
@@ -275,7 +277,7 @@ final class JmhSetupTest {
 
     assertThat(
             QuickerCommand.than(
-                    new TypedCommand("./rvi jmh", List.of(line.split(" ", -1)), Map.of()), expected)
+                    new TypedCommand("./rvi jmh", List.of(line.split(" ", -1)), Map.of(), true), expected)
                 .map(found -> String.join(" ", found.command().arguments())))
         .isEqualTo(Optional.ofNullable(quicker));
   }
@@ -343,6 +345,7 @@ final class JmhSetupTest {
     assertThat(run.config().assignments())
         .anyMatch(
             one -> one.key().equals("compileThresholdPercent") && one.text().equals("25,100"));
+    assertThat(run.config().thresholdScaling()).isEqualTo(LatencyByReplicas.THRESHOLDS);
   }
 
   @Test
@@ -385,7 +388,7 @@ final class JmhSetupTest {
   @Test
   void shouldOfferNoCommandThatWouldBeRefused() throws Exception {
     List<String> arguments = List.of("AppendLatency", "-p", "fsyncDelay=1ms");
-    TypedCommand typed = new TypedCommand("./rvi jmh", arguments, Map.of());
+    TypedCommand typed = new TypedCommand("./rvi jmh", arguments, Map.of(), true);
 
     assertThat(typed.range()).isPresent();
     assertThat(typed.with(ArgumentEdit.ofParameter("topology", "embedded")).range()).isEmpty();
@@ -394,7 +397,7 @@ final class JmhSetupTest {
   @Test
   void shouldRecordEverySettingThatIsNotHonoured() throws Exception {
     Path file =
-        Files.writeString(temp.resolve("my.yaml"), "replicas: 5\nflush: none\nnodeHeap: 2GiB");
+        Files.writeString(temp.resolve("my.yaml"), "replicas: 5\nflush: none\nslowTime: 2s");
     String line =
         "AppendLatency -p replicas=3 -p flush=none -p backend=kafka -p settings=kafka.num.partitions=12";
     JmhOptions options = new JmhOptions(List.of(line.split(" ", -1)));
@@ -405,7 +408,7 @@ final class JmhSetupTest {
 
     assertThat(run.deviations().settings())
         .map(one -> one.key() + " " + one.kind())
-        .containsExactly("replicas OVERRIDDEN", "nodeHeap UNUSED", "kafka.num.partitions UNUSED");
+        .containsExactly("replicas OVERRIDDEN", "slowTime UNUSED", "kafka.num.partitions UNUSED");
   }
 
   private static Duration expected(String line) throws Exception {

@@ -223,7 +223,7 @@ public abstract class JmhAnalysis implements Analysis {
     asked.conditions().forEach(how::under);
     ParameterWords.conditions(combination, asked.changedParameters()).forEach(how::under);
     if (score.main().kind().isUnderLoad()) {
-      how.with(Basis.Trait.UNDER_LOAD, Basis.Trait.SPEED);
+      how.with(Basis.Trait.UNDER_LOAD, Basis.Trait.SPEED).under(Measurement.Condition.LINK_DELAY);
     } else if (score.main().kind() != MainFigure.Kind.TOTAL) {
       how.under(
           Measurement.Condition.FAILURE_DETECTION, Measurement.Condition.SERVICE_KEPT_RUNNING);
@@ -253,9 +253,9 @@ public abstract class JmhAnalysis implements Analysis {
         ? Map.of()
         : Map.of(
             ScoresFile.NAME,
-            ScoresFile.json(JmhResults.asPrinted(run).scores(), asked.sharedParameters()),
+            ScoresFile.json(JmhResults.asPrinted(run).scores(), asked.sharedParameters(run.settings())),
             VisualizerFile.NAME,
-            VisualizerFile.json(results, asked.changedParameters(), asked.sharedParameters()));
+            VisualizerFile.json(results, asked.changedParameters(), asked.sharedParameters(run.settings())));
   }
 
   @Override

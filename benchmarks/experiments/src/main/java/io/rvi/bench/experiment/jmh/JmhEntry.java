@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment.jmh;
 
+import io.rvi.bench.analysis.LoadFigures;
 import static io.rvi.bench.analysis.PairedRatio.rounded;
 
 import io.rvi.bench.analysis.CrashCounts;
@@ -159,12 +160,18 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
     for (Cell cell : combination.cells()) {
       Stream<MainFigure> ratios =
           Labels.denominators(cell, combination.cells()).stream()
+              .filter(other -> !missedRate(cell) && !missedRate(other))
               .map(other -> MainFigure.against(cell, other));
       Stream.concat(MainFigure.SECONDARY.stream(), ratios)
           .forEach(main -> fromSecondary(cell, main).ifPresent(scores::add));
     }
     // Prefer the secondary results, because the primary score of a trial is only its duration.
     return scores.isEmpty() && !combination.isPaired() ? fromPrimary() : scores;
+  }
+
+  /** Whether a cell of a paired benchmark missed its rate in any fork. */
+  boolean missedRate(Cell cell) {
+    return combination.isPaired() && isSet(Labels.mark(label(cell, MainFigure.P50), Mark.SATURATED));
   }
 
   private String label(Cell cell, MainFigure main) {
@@ -177,6 +184,11 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
       // that trial might have tolerated fewer crashes than the others.
       Figure none = Figure.missing("kills", CrashCounts.UNDECIDED);
       return Optional.of(new Score(this, cell, main, none, List.of(), "fewest in any trial"));
+    }
+    if ((main.equals(MainFigure.P50) || main.equals(MainFigure.P99)) && missedRate(cell)) {
+      // The other forks' values would describe only the clusters that happened to keep up.
+      Figure none = Figure.missing("ms", LoadFigures.RATE_MISSED).withMarks(List.of(Mark.SATURATED));
+      return Optional.of(new Score(this, cell, main, none, List.of(), "averaged over forks"));
     }
     JsonNode metric = secondary(label(cell, main));
     return score(cell, main, metric);

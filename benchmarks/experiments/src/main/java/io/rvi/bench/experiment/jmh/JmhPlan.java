@@ -1,5 +1,7 @@
 package io.rvi.bench.experiment.jmh;
 
+import io.rvi.bench.bundle.RecordedSettings;
+import java.util.TreeMap;
 import io.rvi.bench.analysis.RunData;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +49,13 @@ public record JmhPlan(
    * Returns the settings that apply to every combination, although no benchmark declares them as
    * parameters.
    */
-  Map<String, String> sharedParameters() {
-    return fsyncDelay.isEmpty() ? Map.of() : Map.of("fsyncDelay", fsyncDelay);
+  Map<String, String> sharedParameters(RecordedSettings settings) {
+    Map<String, String> shared = new TreeMap<>();
+    if (!fsyncDelay.isEmpty()) {
+      shared.put("fsyncDelay", fsyncDelay);
+    }
+    settings.roundTrip().ifPresent(delay -> shared.put("roundTrip", delay));
+    return shared;
   }
 
   /**

@@ -91,6 +91,7 @@ record PooledTail(Score score, long operations) {
     List<LoadFinding> loads =
         forks.stream().flatMap(fork -> fork.findings.loads(cell.name()).stream()).toList();
     return PooledPercentile.p99(loads, rules)
+        .filter(p99 -> !entry.missedRate(cell))
         .map(p99 -> entry.rules().countsMarkedForks() ? withMarkedForks(p99, loads) : p99)
         .flatMap(
             p99 ->

@@ -1,5 +1,7 @@
 package io.rvi.bench.experiment.jmh;
 
+import java.util.function.Predicate;
+import io.rvi.bench.plan.Layouts;
 import io.rvi.bench.analysis.CrashCounts;
 import io.rvi.bench.analysis.DecisionTables;
 import io.rvi.bench.analysis.Figures;
@@ -68,10 +70,15 @@ public final class TrialScores {
             .collect(Collectors.toMap(DecisionTable.Row::cell, DecisionTable.Row::load));
     Function<Cell, DecisionTable.Load> load =
         cell -> Objects.requireNonNull(loads.get(cell.name()));
+    Predicate<Cell> missedRate =
+        cell -> findings.loads(cell.name()).stream().anyMatch(LoadFinding::saturated);
     for (Cell cell : plan.cells()) {
       Figure p50 = load.apply(cell).p50();
       UnaryOperator<String> label = name -> Labels.of(cell, plan.cells(), name);
       scores.add(label.apply("p50"), p50);
+      if (missedRate.test(cell)) {
+        scores.put(Labels.mark(label.apply("p50"), Mark.SATURATED), 1, "marked");
+      }
       scores.add(label.apply("p99"), load.apply(cell).p99());
       scores.add(label.apply("floor.p50"), load.apply(cell).baselineP50());
       if (Rules.of(plan).reportsBaselineP99UnderJmh()) {
@@ -81,12 +88,15 @@ public final class TrialScores {
         List<Mark> marks = Mark.union(p50.marks(), load.apply(other).p50().marks());
         Figure ratio =
             PairedRatio.of(Pairing.medians(findings, cell), Pairing.medians(findings, other))
+                .filter(paired -> !missedRate.test(cell) && !missedRate.test(other))
                 .map(paired -> paired.figure().withMarks(marks))
                 .orElse(Figure.missing("x", Labels.UNPAIRED));
         scores.add(label.apply(Labels.against(cell, other)), ratio);
       }
       if (Pairing.wasApart(plan, findings, cell)
           || Labels.denominators(cell, plan.cells()).stream()
+              // With several partitions, the flush classes are meant to run one after another.
+              .filter(other -> Layouts.of(plan.loadSpec()).partitions() == 1)
               .anyMatch(
                   other ->
                       PairedRatio.wereApart(

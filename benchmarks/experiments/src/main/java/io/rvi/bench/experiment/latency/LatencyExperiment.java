@@ -204,26 +204,31 @@ public final class LatencyExperiment extends LatencyAnalysis implements Experime
     return config.value(HIGH_RATE) > config.value(RunKeys.RATE_PER_SECOND);
   }
 
-  /**
-   * Rejects a link delay close to the failure detection time, because it would shrink the ISR and
-   * trigger elections.
-   */
   private static void checkDelay(RunConfig config, String name) {
-    Duration most =
-        config.settingsOf(name).get(CommonSettings.FAILURE_DETECTION).dividedBy(TRIPS_A_DETECTION);
-    double meanNs =
-        CellKeys.linkDelay(config).map(text -> 2 * Delay.parse(text).meanNs()).orElse(0.0);
-    if (meanNs > most.toNanos()) {
-      throw config.refusal(
-          CellKeys.ROUND_TRIP,
+    Duration detection = config.settingsOf(name).get(CommonSettings.FAILURE_DETECTION);
+    Optional<String> why = CellKeys.linkDelay(config).flatMap(delay -> tooDistant(delay, name, detection));
+    if (why.isPresent()) {
+      throw config.refusal(CellKeys.ROUND_TRIP, why.get());
+    }
+  }
+
+  /**
+   * Complains of a link delay close to a backend's failure detection time, because it would shrink
+   * the ISR and trigger elections.
+   */
+  public static Optional<String> tooDistant(String linkDelay, String backend, Duration detection) {
+    Duration most = detection.dividedBy(TRIPS_A_DETECTION);
+    double meanNs = 2 * Delay.parse(linkDelay).meanNs();
+    return meanNs <= most.toNanos()
+        ? Optional.empty()
+        : Optional.of(
           String.format(
               Locale.ROOT,
               "the mean round trip of %.1f ms exceeds a quarter of failureDetection of %s, %d ms;"
                   + " lower this or raise that",
               meanNs / 1e6,
-              name,
+              backend,
               most.toMillis()));
-    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment.jmh;
 
+import io.rvi.bench.figure.Validity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
@@ -53,6 +54,47 @@ final class JmhResultsTest {
       new Combination("io.rvi.AppendLatency.append", Map.of("backend", "isr"), List.of(ISR), 1);
 
   @TempDir private Path bundle;
+
+  @Test
+  void shouldGiveTheMainFiguresOfOneForkWithTheirMarks() {
+    Map<String, List<Double>> fork =
+        Map.of(
+            "isr.n3.p50", List.of(0.9),
+            "isr.n3.p99", List.of(4.25),
+            "isr.n3.floor.p50", List.of(0.5),
+            "raft.n3.p50", List.of(2.5),
+            "mark.raft.n3.p50.not-steady", List.of(1.0));
+
+    assertThat(ForkFigures.lines(results(PAIRED, fork)))
+        .containsExactly(
+            "isr-n3-none-1024: median 0.900 ms, p99 4.25 ms",
+            "raft-n3-none-1024: median 2.5 ms [NOT STEADY]");
+    assertThat(ForkFigures.lines(results(FAILURES, Map.of("writesResumeAfter", List.of(2.0)))))
+        .containsExactly("isr-n3-none-1024: crashes survived 2");
+  }
+
+  @Test
+  void shouldGiveNoTimeToADesignThatMissedTheRateInOneFork() {
+    JmhResults results =
+        results(
+            PAIRED,
+            Map.of(
+                "isr.n3.p50", List.of(0.9, 1.0, 1.1),
+                "raft.n3.p50", List.of(2.0, 2.0),
+                "mark.raft.n3.p50.saturated", List.of(1.0),
+                "raft.n3.p50.against-isr", List.of(2.0, 2.0)));
+    RunVerdict verdict = new RunVerdict();
+
+    JmhAnalysis.judge(results, Losses.NONE, verdict);
+
+    assertThat(results.scores())
+        .filteredOn(score -> score.figure().value() != null)
+        .map(score -> score.cited().id().cell())
+        .containsExactly(ISR.name());
+    assertThat(lines(results, false)).anyMatch(line -> line.endsWith("|rate missed"));
+    assertThat(verdict.validity()).isEqualTo(Validity.DEGRADED);
+    assertThat(verdict.reasons()).anyMatch(reason -> reason.contains("SATURATED"));
+  }
 
   @Test
   void shouldGiveThreeForksAnIntervalAndTwoNone() {

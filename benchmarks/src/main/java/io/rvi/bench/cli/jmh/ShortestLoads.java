@@ -1,0 +1,51 @@
+package io.rvi.bench.cli.jmh;
+
+import io.rvi.bench.experiment.jmh.Combination;
+import io.rvi.bench.figure.CitingRule;
+import io.rvi.bench.jmh.InterleavedPlan;
+import io.rvi.bench.stats.SampleSize;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/** Finds the shortest loads of {@code LatencyByReplicas} that have enough appends for a p99. */
+final class ShortestLoads {
+  static final String SECONDS = "seconds";
+
+  /** Four seconds give each load eight turns, so that one disturbed turn moves no median. */
+  private static final int SECONDS_MIN = 4;
+
+  /** At one append a second, five forks of this length have a p99. */
+  private static final int SECONDS_MAX = 600;
+
+  private ShortestLoads() {}
+
+  /** Returns empty if the user has chosen a length, or if no load of ten minutes is enough. */
+  static OptionalInt seconds(JmhOptions options, List<Combination> paired) {
+    if (options.getParameter(SECONDS).hasValue()) {
+      return OptionalInt.empty();
+    }
+    boolean isPooled = poolsForks(options);
+    return IntStream.rangeClosed(SECONDS_MIN, SECONDS_MAX)
+        .filter(seconds -> paired.stream().allMatch(one -> carriesP99(one, seconds, isPooled)))
+        .findFirst();
+  }
+
+  /** Only a bundle pools the forks' appends, and only if each fork ran one trial. */
+  static boolean poolsForks(JmhOptions options) {
+    return options.writesBundle()
+        && options.getMeasurementIterations().orElse(1) == 1
+        && options.getMeasurementBatchSize().orElse(1) == 1
+        && options.getWarmupIterations().orElse(0) == 0
+        && options.getWarmupForkCount().orElse(0) == 0;
+  }
+
+  private static boolean carriesP99(Combination one, int seconds, boolean isPooled) {
+    int rate = one.number("ratePerSecond");
+    int rounds = InterleavedPlan.rounds(rate, seconds);
+    // A slice holds a whole number of appends.
+    long perFork = (long) rate * seconds / rounds * rounds;
+    int forks = isPooled ? Math.max(one.forks(), CitingRule.MEASUREMENTS_MIN) : 1;
+    return SampleSize.carries(0.99, perFork * forks);
+  }
+}

@@ -1,0 +1,82 @@
+package io.rvi.bench.cli.jmh;
+
+import io.rvi.bench.config.CellKeys;
+import io.rvi.bench.config.ConfigLayers;
+import io.rvi.bench.config.FaultsKey;
+import io.rvi.bench.config.JmhRequest;
+import io.rvi.bench.config.JmhRequest.Benchmark;
+import io.rvi.bench.config.OneJvm;
+import io.rvi.bench.config.Problems;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.jmh.OpenLoopLatency;
+import io.rvi.spi.Setting;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Refuses the keys that would change what a selected benchmark measures, but that it cannot apply.
+ * A warning would leave a table that answers another question than the file asks.
+ */
+final class UnappliedKeys {
+  /** The keys that describe the servers of a run, which a benchmark chooses by itself. */
+  private static final List<Setting<?>> ONLY_IN_RUNS =
+      List.of(
+          RunKeys.NODE_HEAP,
+          RunKeys.OPTIMIZING_COMPILER,
+          RunKeys.COMPILE_THRESHOLD_PERCENT,
+          RunKeys.ZOOKEEPER,
+          OneJvm.KEY,
+          FaultsKey.KEY);
+
+  private static final Set<String> DELAY_LINKS =
+      Set.of(DefaultBenchmarks.LATENCY, OpenLoopLatency.class.getSimpleName());
+
+  private final ConfigLayers layers;
+  private final JmhRequest request;
+  private final Problems problems;
+
+  private UnappliedKeys(ConfigLayers layers, JmhRequest request, Problems problems) {
+    this.layers = layers;
+    this.request = request;
+    this.problems = problems;
+  }
+
+  static void refuse(ConfigLayers layers, JmhRequest request, Problems problems) {
+    UnappliedKeys keys = new UnappliedKeys(layers, request, problems);
+    for (Setting<?> key : ONLY_IN_RUNS) {
+      if (keys.isChanged(key)) {
+        problems.add(layers.at(key) + "JMH cannot apply it; remove the key, or use \"rvi run\"");
+      }
+    }
+    if (CellKeys.linkDelay(layers.value(CellKeys.ROUND_TRIP)).isPresent()) {
+      keys.refuseIn(CellKeys.ROUND_TRIP, one -> !DELAY_LINKS.contains(one.name()));
+    }
+    if (keys.isChanged(CellKeys.ARRIVALS)) {
+      // A closed loop has no arrivals that could change.
+      keys.refuseIn(
+          CellKeys.ARRIVALS,
+          one ->
+              one.parameters().contains(RunKeys.RATE_PER_SECOND.key())
+                  && !one.parameters().contains(CellKeys.ARRIVALS.key()));
+    }
+  }
+
+  private boolean isChanged(Setting<?> key) {
+    return layers.isUsers(key) && !layers.value(key).equals(key.parse(key.defaultText()));
+  }
+
+  private void refuseIn(Setting<?> key, Predicate<Benchmark> ignoresIt) {
+    List<String> names =
+        request.benchmarks().stream().filter(ignoresIt).map(Benchmark::name).sorted().toList();
+    if (!names.isEmpty() && !request.isDefault()) {
+      problems.add(layers.at(key) + complaint(names));
+    }
+  }
+
+  /** The default benchmarks take every key of a load, so they are always a remedy. */
+  static String complaint(List<String> benchmarks) {
+    return String.join(" and ", benchmarks.stream().distinct().toList())
+        + " cannot apply it; remove it, or name no benchmark";
+  }
+}
