@@ -2,7 +2,7 @@
 #   ./rvi predict benchmarks/src/main/resources/examples/predict.yaml --from LatencyByReplicas
 # Units: us, ms, s, min, h, d, y; B, KiB, MiB, GiB. Keys that are left out are listed as assumed.
 replicas: [1, 2, 3, 5, 7, 9]
-minInSync: 1                   # of ISR; or majority
+min.insync.replicas: 1         # of ISR; or majority
 ratePerSecond: 500
 recordBytes: 1KiB
 flush: group                   # none, group, each
@@ -10,10 +10,10 @@ flush: group                   # none, group, each
 clientRtt: 300us
 # leaderService: 40us          # the leader's measured time for a record; it adds the highest rate
 linkBytesPerSecond: 1GiB       # the leader's outgoing link
-linkRtt:                       # leader and follower: a constant, median and sigma of a lognormal, or quantiles as for fsync
+roundTrip:                     # leader and follower: a constant, median and sigma of a lognormal, or quantiles as below
   median: 500us
   sigma: 0.6
-fsync:                         # linear between the quantiles
+fsyncDelay:                    # linear between the quantiles
   {p0: 534us, p10: 594us, p50: 783us, p60: 1549us, p80: 1991us, p99: 2376us, p99.5: 9634us, p100: 15795us}
 
 failureDetection: 600ms

@@ -62,6 +62,13 @@ final class BundleOptions {
     return root == null ? Path.of("results") : expand(root);
   }
 
+  /** Selects a directory, unless the option names one. No bundle may have been looked up yet. */
+  void defaultTo(Path directory) {
+    if (root == null) {
+      root = directory;
+    }
+  }
+
   /** Whether the user named a directory. */
   boolean isRootGiven() {
     return root != null;

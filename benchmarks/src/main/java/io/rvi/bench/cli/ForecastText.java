@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.figure.Digits;
 import static io.rvi.bench.report.TextTable.Align.LEFT;
 import static io.rvi.bench.report.TextTable.Align.RIGHT;
 
@@ -143,7 +144,7 @@ final class ForecastText {
     lines.add(
         forecasts.stream().anyMatch(isAssumed)
             ? "- To learn whether a design sustains your rate, give leaderService, linkBytesPerSecond"
-                + " and, with flush each, fsync."
+                + " and, with flush each, fsyncDelay."
             : "- max/s, by: the highest rate, and what limits it.");
     lines.addAll(LEGEND);
     if (!marks.isEmpty()) {
@@ -161,6 +162,22 @@ final class ForecastText {
       String assumed = String.join(", ", given.assumed());
       lines.addAll(TextRenderer.wrap("- Not in the file, assumed: " + assumed + ".", WIDTH));
     }
+    return lines;
+  }
+
+  /** Judges the waits alone, so it can rule out a design but never confirm one. */
+  static List<String> limit(List<Forecast> designs, double limitMs, ScenarioFile given) {
+    String limit = "the p99 limit of " + Digits.plain(limitMs) + " ms";
+    List<String> lines = new ArrayList<>();
+    for (Forecast row : designs) {
+      Double p99Ms = row.latency().p99Ms();
+      if (p99Ms == null ? !given.assumedLimits().contains(row.latency().tightest()) : p99Ms > limitMs) {
+        lines.add("- The waits of " + design(row) + " at n = " + row.replicas() + " exceed " + limit + ".");
+      }
+    }
+    lines.add(
+        (lines.isEmpty() ? "- No design's waits exceed " + limit + ". " : "- ")
+            + "Only \"rvi jmh -c FILE\" can show that a design meets it.");
     return lines;
   }
 

@@ -1,5 +1,8 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.run.RunConfigReader;
+import io.rvi.bench.config.RunKeys;
+import java.util.TreeMap;
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleException;
 import io.rvi.bench.bundle.NoSuchBundleException;
@@ -91,7 +94,7 @@ final class PredictCommand implements Callable<Integer> {
       List<Forecast> designs,
       List<Outlook> outlooks,
       List<OpenEnds.Mark> beyondQuantiles,
-      @Nullable FittedLatency fitted) {}
+      @Nullable FittedLatency fitted, @Nullable Double p99LimitMs) {}
 
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
@@ -102,7 +105,9 @@ final class PredictCommand implements Callable<Integer> {
     ScenarioFile given =
         ScenarioFile.read(
             UserPaths.expand(file, UserPaths.home(context.environment())),
+            new RunConfigReader(context.backends()),
             note -> terminal.say("note: " + note));
+    given.deployment().value(RunKeys.OUTPUT).map(Path::of).ifPresent(options::defaultTo);
     FittedLatency fitted = from == null ? null : fit(from, given);
     List<Outlook> outlooks = new ArrayList<>();
     List<Forecast> designs = new ArrayList<>();
@@ -110,7 +115,9 @@ final class PredictCommand implements Callable<Integer> {
       for (Protocol protocol : Protocol.values()) {
         Outlook outlook = Outlook.of(given.scenario(), protocol, replicas);
         outlooks.add(outlook);
-        designs.addAll(Forecast.of(given.scenario(), outlook));
+        if (given.deployment().includes(protocol)) {
+          designs.addAll(Forecast.of(given.scenario(), outlook));
+        }
       }
     }
     for (int replicas : given.replicas()) {
@@ -118,21 +125,27 @@ final class PredictCommand implements Callable<Integer> {
           .ifPresent(quorums -> designs.add(Forecast.of(given.scenario(), quorums)));
     }
     List<OpenEnds.Mark> marks = OpenEnds.of(designs, given.scenario(), given.effective());
+    Double limitMs = given.deployment().value(RunKeys.P99_LIMIT).filter(limit -> !limit.isZero()).map(limit -> limit.toNanos() / 1e6).orElse(null);
     if (json) {
+      Map<String, String> conditions = new TreeMap<>();
+      given.effective().forEach((key, text) -> conditions.put(ScenarioFile.inJson(key), text));
       Answer answer =
           new Answer(
-              given.effective(),
-              given.assumed(),
+              conditions,
+              given.assumed().stream().map(ScenarioFile::inJson).toList(),
               given.assumedLimits(),
               NOTES,
               designs,
               outlooks,
               marks,
-              fitted);
+              fitted, limitMs);
       terminal.out().print(RunFiles.write(answer));
     } else {
       double lostInPowerLoss = outlooks.get(0).durability().lostInPowerLoss();
       ForecastText.lines(designs, fitted, marks, lostInPowerLoss, given).forEach(terminal::print);
+      if (limitMs != null) {
+        ForecastText.limit(designs, limitMs, given).forEach(terminal::print);
+      }
     }
     return ExitCode.FINE;
   }

@@ -1,5 +1,15 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.model.DelayDistribution;
+import io.rvi.spi.Setting;
+import io.rvi.bench.host.FsyncDelay;
+import io.rvi.bench.config.CellKeys;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.review.Candidates;
+import io.rvi.bench.predict.Deployment;
+import java.util.function.BiConsumer;
+import java.util.Locale;
+import java.util.HashSet;
 import io.rvi.bench.model.Survival;
 import io.rvi.bench.model.Survival.PowerLoss;
 import io.rvi.bench.model.Survival.ZoneLoss;
@@ -30,6 +40,9 @@ final class RequirementOptions {
   /** Matches a rate. Three decimal places are rejected, because 40.000 may mean forty thousand. */
   private static final Pattern RATE = Pattern.compile("\\d{1,10}(\\.\\d{1,2})?");
 
+  private static final Pattern DECIMAL_SIZE = Pattern.compile("(\\d{1,10}(?:\\.\\d{1,2})?) ?([kKMG])B");
+
+  private static final int RECORD_BYTES_USUAL = 1 << 10;
   private static final int RECORD_BYTES_MAX = 1 << 30;
   private static final int ZONES_MAX = 9;
   private static final Duration TIME_MIN = Duration.ofNanos(1_000);
@@ -83,7 +96,7 @@ final class RequirementOptions {
       names = "--rate",
       paramLabel = "N",
       description =
-          "The records that you write per second, for the traffic and storage that follow.")
+          "The records that you write per second, or the bytes, such as 200MB/s.")
   private @Nullable String rate;
 
   @Option(
@@ -92,11 +105,24 @@ final class RequirementOptions {
       description = "The mean size of those records, such as 200 or 4KiB (default: 1KiB).")
   private @Nullable String recordBytes;
 
+  @Option(names = "--replicas", hidden = true)
+  private @Nullable String replicas;
+
+  Requirements read(Requirements usual) {
+    return read(usual, Deployment.UNKNOWN, "");
+  }
+
   /**
-   * Builds the requirements from the options. If no option describes the network or asks to survive
+   * Builds the requirements from the options, which override the file at {@code path}. If no option describes the network or asks to survive
    * the loss of a zone, the number of zones is taken from {@code usual}.
    */
-  Requirements read(Requirements usual) {
+  Requirements read(Requirements usual, Deployment file, String path) {
+    if (replicas != null) {
+      throw new CliException(
+          ExitCode.USAGE,
+          "a review derives the replica count from --survive; to compare counts, list them under"
+              + " replicas in a file for -c, or see \"rvi cite FailuresTolerated\"");
+    }
     Map<String, Integer> counts = new HashMap<>();
     Set<ZoneLoss> zoneLosses = EnumSet.of(ZoneLoss.NONE);
     Set<PowerLoss> powerLosses = EnumSet.of(PowerLoss.NONE);
@@ -110,9 +136,9 @@ final class RequirementOptions {
       }
     }
     ZoneLoss asked = Collections.max(zoneLosses);
-    List<Double> trips = roundTrips();
+    List<Double> trips = roundTrips(file);
     boolean hasFarSite = trips.get(1) > 0;
-    int implied = scenario == null && roundTrip == null ? usual.survival().zones() : 1;
+    int implied = scenario == null && trips.get(0) == 0 ? usual.survival().zones() : 1;
     int sites = zones(asked != ZoneLoss.NONE, hasFarSite ? Layouts.ZONES : implied);
     if (hasFarSite && sites < Layouts.ZONES) {
       throw new CliException(
@@ -129,17 +155,42 @@ final class RequirementOptions {
             zoneLoss,
             Collections.max(powerLosses)),
         trips.get(0),
-        millis("--fsync", fsync),
-        millis("--p99", p99),
+        fsync == null ? medianMs(file.fsync()) : millis("--fsync", fsync),
+        p99 == null ? file.value(RunKeys.P99_LIMIT).orElse(Duration.ZERO).toNanos() / 1e6 : millis("--p99", p99),
         millis("--stall", stall),
-        load(),
-        trips.get(1));
+        load(file),
+        trips.get(1),
+        candidates(file, path));
+  }
+
+  private Candidates candidates(Deployment file, String path) {
+    Set<String> overridden = new HashSet<>();
+    BiConsumer<Setting<?>, Boolean> note =
+        (key, isGiven) -> {
+          if (isGiven) {
+            overridden.add(key.key());
+          }
+        };
+    note.accept(CellKeys.ROUND_TRIP, roundTrip != null || isDistant());
+    note.accept(FsyncDelay.KEY, fsync != null);
+    note.accept(RunKeys.P99_LIMIT, p99 != null);
+    note.accept(RunKeys.RATE_PER_SECOND, rate != null);
+    note.accept(RunKeys.RECORD_BYTES, recordBytes != null);
+    return new Candidates(file, path, overridden);
+  }
+
+  private boolean isDistant() {
+    return "distant-sites".equals(scenario);
+  }
+
+  private static double medianMs(Optional<DelayDistribution> seconds) {
+    return seconds.map(delay -> Math.round(delay.quantile(0.5) * 1e6) / 1e3).orElse(0.0);
   }
 
   /** Returns the near and the far round trip. Each is 0 if it is not given. */
-  private List<Double> roundTrips() {
+  private List<Double> roundTrips(Deployment file) {
     if (roundTrip == null) {
-      return List.of("distant-sites".equals(scenario) ? Requirements.DISTANT_SITES_MS : 0, 0.0);
+      return List.of(isDistant() ? Requirements.DISTANT_SITES_MS : medianMs(file.roundTrip()), 0.0);
     }
     // A comma after a digit is a decimal comma, which must not be read as two times.
     List<Double> times =
@@ -151,32 +202,69 @@ final class RequirementOptions {
     return times.size() == 2 ? times : List.of(times.get(0), 0.0);
   }
 
-  private Load load() {
-    if (rate == null) {
-      if (recordBytes != null) {
-        throw new CliException(
-            ExitCode.USAGE, "--record-bytes needs --rate, the number of records per second");
-      }
-      return Load.NONE;
+  private Load load(Deployment file) {
+    Optional<Integer> size = recordBytes == null ? recordBytes(file) : Optional.of(bytes(recordBytes));
+    int bytes = size.orElse(RECORD_BYTES_USUAL);
+    if (rate != null) {
+      return new Load(recordsPerSecond(rate, bytes), bytes);
     }
-    if (!RATE.matcher(rate).matches() || Double.parseDouble(rate) == 0) {
-      throw usage("--rate must be a number of records per second, such as 40000 or 0.5", rate);
+    Optional<Integer> perSecond = file.value(RunKeys.RATE_PER_SECOND);
+    if (perSecond.isEmpty() && recordBytes != null) {
+      throw new CliException(
+          ExitCode.USAGE, "--record-bytes needs --rate, the number of records per second");
     }
-    return new Load(Double.parseDouble(rate), bytes(recordBytes == null ? "1KiB" : recordBytes));
+    if (perSecond.isEmpty() && size.isPresent()) {
+      throw file.refusal(RunKeys.RECORD_BYTES, "a review also needs the rate; set ratePerSecond");
+    }
+    return perSecond.map(records -> new Load(records, bytes)).orElse(Load.NONE);
+  }
+
+  private static Optional<Integer> recordBytes(Deployment file) {
+    Optional<List<Integer>> sizes = file.value(RunKeys.RECORD_BYTES);
+    if (sizes.filter(all -> all.size() > 1).isPresent()) {
+      throw file.refusal(RunKeys.RECORD_BYTES, "a review takes one size; choose it with --record-bytes");
+    }
+    return sizes.map(all -> all.get(0));
+  }
+
+  private static double recordsPerSecond(String text, int recordBytes) {
+    double records = 0;
+    if (RATE.matcher(text).matches()) {
+      records = Double.parseDouble(text);
+    } else if (text.endsWith("B/s")) {
+      double bytes = size(text.substring(0, text.length() - "/s".length()));
+      records = Math.round(100 * bytes / recordBytes) / 100.0;
+    }
+    if (records <= 0) {
+      throw usage(
+          "--rate must be a number of records per second, such as 40000 or 0.5, or of bytes, such as 200MB/s", text);
+    }
+    return records;
   }
 
   private static int bytes(String text) {
-    String expected = "--record-bytes must be a size from 1B to 1GiB, such as 200 or 4KiB";
-    long bytes;
-    try {
-      bytes = SettingType.LARGE_BYTES.parse(text.matches("\\d+") ? text + "B" : text);
-    } catch (IllegalArgumentException e) {
-      throw usage(expected, text);
+    double bytes = size(text.matches("\\d+") ? text + "B" : text);
+    if (bytes == 0) {
+      throw usage("--record-bytes must be a size such as 200, 1kB or 4KiB", text);
     }
     if (bytes < 1 || bytes > RECORD_BYTES_MAX) {
-      throw usage(expected, text);
+      throw usage("--record-bytes must be a size from 1B to 1GiB", text);
     }
-    return (int) bytes;
+    return (int) Math.round(bytes);
+  }
+
+  /** Reads a size in binary units, or in the decimal ones of a review's costs. Returns 0 if it is neither. */
+  private static double size(String text) {
+    Matcher decimal = DECIMAL_SIZE.matcher(text);
+    if (decimal.matches()) {
+      int power = 1 + "KMG".indexOf(decimal.group(2).toUpperCase(Locale.ROOT));
+      return Double.parseDouble(decimal.group(1)) * Math.pow(1_000, power);
+    }
+    try {
+      return SettingType.LARGE_BYTES.parse(text).doubleValue();
+    } catch (IllegalArgumentException notASize) {
+      return 0;
+    }
   }
 
   private static void addCount(String failure, Map<String, Integer> counts) {

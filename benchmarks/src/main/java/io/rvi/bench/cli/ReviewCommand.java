@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.predict.Deployment;
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleException;
 import io.rvi.bench.bundle.Catalog;
@@ -61,6 +63,12 @@ final class ReviewCommand implements Callable<Integer> {
   private List<String> names = List.of();
 
   @Option(
+      names = {"-c", "--config"},
+      paramLabel = "FILE",
+      description = "YAML file with the candidates, load, network, disk and p99, as for a run.")
+  private @Nullable Path file;
+
+  @Option(
       names = "--to",
       paramLabel = "DIR",
       description =
@@ -84,17 +92,20 @@ final class ReviewCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, NoSuchBundleException {
     // Validate the options first, because reading the bundles takes seconds.
-    requirements.read(Requirements.USUAL);
+    Deployment deployment = deployment();
+    String path = file == null ? "" : options.expand(file).toString();
+    requirements.read(Requirements.USUAL, deployment, path);
+    deployment.value(RunKeys.OUTPUT).map(Path::of).ifPresent(options::defaultTo);
     if (!json) {
       options.warnOfStandIns(terminal::print);
     }
-    Review review = StoredReview.of(names.isEmpty() ? current() : named());
+    Review review = read(names.isEmpty() ? current() : named());
     if (review.isEmpty()) {
       throw new CliException(
           ExitCode.USAGE,
           "no bundle has a design to review; create one with \"rvi run\" or choose a directory with -o DIR");
     }
-    Requirements wanted = requirements.read(review.usual());
+    Requirements wanted = requirements.read(review.usual(), deployment, path);
     Answer answer = review.answer(wanted);
     if (json) {
       terminal.out().print(Json.text(answer.json()));
@@ -115,6 +126,28 @@ final class ReviewCommand implements Callable<Integer> {
     terminal.say("Page: " + directory.resolve(Review.HTML));
     terminal.say("For a design document: " + directory.resolve(Review.MARKDOWN));
     return ExitCode.FINE;
+  }
+
+  private Deployment deployment() {
+    return file == null
+        ? Deployment.UNKNOWN
+        : Deployment.read(
+            new RunConfigReader(context.backends()),
+            new ConfigSources(file, context.environment(), List.of()),
+            List.of(),
+            note -> terminal.say("note: " + note));
+  }
+
+  /** A review holds the figures of every bundle, which become garbage again if it fails. */
+  private static Review read(List<Catalog.Entry> entries) throws BundleException {
+    try {
+      return StoredReview.of(entries);
+    } catch (OutOfMemoryError e) {
+      throw new CliException(
+          ExitCode.MACHINE,
+          ("a heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MiB is too small for ")
+              + (entries.size() + " bundles; name the bundles to review, or raise -Xmx"));
+    }
   }
 
   /**

@@ -191,15 +191,15 @@ final class PredictCommandTest {
       delimiter = '|',
       textBlock =
           """
-          linkRt: {median: 1ms}                      | linkRt.median: no such key; did you mean linkRtt.median?
-          linkRtt: {median: 5}                       | linkRtt.median: "5" is not a duration with its unit
-          linkRtt: {p50: 5}                          | linkRtt.p50: "5" is not a duration with its unit
-          linkRtt: {p50: 5ms, p99: 1ms}              | linkRtt: quantiles must not decrease, but do at p99
-          linkRtt: {p50: 5ms}                        | linkRtt: needs at least two quantiles
-          linkRtt: {p50: 5ms, p101: 6ms}             | linkRtt.p101: a quantile is p0 to p100
-          fsync: {p50: 5ms, p99: 6ms, sigma: 1}      | fsync: has quantiles and a median or sigma
+          roundTri: {median: 1ms}                      | roundTri.median: no such key; did you mean roundTrip.median?
+          roundTrip: {median: 5}                       | roundTrip.median: "5" is not a duration with its unit
+          roundTrip: {p50: 5}                          | roundTrip.p50: "5" is not a duration with its unit
+          roundTrip: {p50: 5ms, p99: 1ms}              | roundTrip: quantiles must not decrease, but do at p99
+          roundTrip: {p50: 5ms}                        | roundTrip: needs at least two quantiles
+          roundTrip: {p50: 5ms, p101: 6ms}             | roundTrip.p101: a quantile is p0 to p100
+          fsyncDelay: {p50: 5ms, p99: 6ms, sigma: 1}      | fsyncDelay: has quantiles and a median or sigma
           replicas: 10                               | replicas: "10": must be 1 to 9
-          replicas: [1, 3], minInSync: 2             | minInSync: 2 exceeds replicas 1
+          replicas: [1, 3], min.insync.replicas: 2             | min.insync.replicas: 2 exceeds replicas 1
           replicas: [3, 5], writeQuorum: 2, electionQuorum: 3 | electionQuorum: 3 and writeQuorum 2 need not intersect at replicas 5
           replicas: [3, 5], writeQuorum: 4           | writeQuorum: 4 exceeds replicas 3
           replicas: 3, electionQuorum: 0             | electionQuorum: "0": must be 1 to 9, majority or auto
@@ -234,7 +234,7 @@ final class PredictCommandTest {
     assertThat(text)
         .containsPattern("isr m=1 dedicated +8 +[\\d.]+ +>[\\d.]+ +20000")
         .containsPattern("raft +5 +<[\\d.]+ +[\\d.]+ +20000")
-        .contains("Give p0 and p100", "linkRtt.p0 1ms", "linkRtt.p100 10ms");
+        .contains("Give p0 and p100", "roundTrip.p0 1ms", "roundTrip.p100 10ms");
     assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
   }
 
@@ -270,10 +270,10 @@ final class PredictCommandTest {
       delimiter = '|',
       textBlock =
           """
-          replicas: 3, fsync: {p50: 8ms, p99: 30ms}   | flush is none, not group or each: fsync.p50, fsync.p99
+          replicas: 3, fsync: {p50: 8ms, p99: 30ms}   | flush is none, not group or each: fsyncDelay.p50, fsyncDelay.p99
           replicas: 3, flush: each, pageCacheAge: 5s  | flush is not none: pageCacheAge
           replicas: 3, commonShare: 0, commonMttr: 2h | commonShare is 0: commonMttr
-          replicas: 1, linkRtt: 9ms, election: 1s     | a single replica has no links and no failover: linkRtt.median, election
+          replicas: 1, linkRtt: 9ms, election: 1s     | a single replica has no links and no failover: roundTrip.median, election
           """)
   void shouldNoteTheKeysThatHaveNoEffect(String keys, String note) throws Exception {
     predict(keys);

@@ -174,6 +174,9 @@ final class ReviewAnswersTest {
           --rate 40000                  | Sizes ignore throughput.
           --survive crashes=2 --rate 40000 --record-bytes 1000 | Leaders send 160 MB/s 120 MB/s Written and stored 17.3 TB/day 13.8 TB/day
           --survive crashes=2 --zones 3 --rate 40000 --record-bytes 1000 | Across zones 128 MB/s 100 MB/s
+          --rate 200MB/s --record-bytes 1KB | Load 200000 records/s of 1000 B
+          --survive power=all --p99 15ms --round-trip 1.5ms --fsync 1ms --rate 2000 --record-bytes 512B | ./rvi jmh -p backend=raft,kafka -p replicas=3 -p flush=group -p settings=min.insync.replicas=2 -p ratePerSecond=2000 -p recordBytes=512B -p roundTrip=1.5ms -p fsyncDelay=1ms -p p99=15ms
+          --p99 15ms                    | -p flush=group,none -p deployments=raft/group,kafka/none
           --rate 0.5 --record-bytes 4KiB | Leaders send 4.1 kB/s
           """)
   void shouldNameTheConditionThatDecides(String options, String words) throws IOException {

@@ -111,7 +111,7 @@ final class ReviewCommandTest {
     Path incomplete = Files.createDirectory(temp.resolve("20270101T000000Z-00000000"));
 
     assertThat(rvi.run(0, "review", "-o", temp)).contains("Your runs: kafka-timeouts");
-    assertThat(rvi.errors()).contains("left out " + incomplete.getFileName());
+    assertThat(rvi.errors()).contains("left out " + incomplete.getFileName() + "  INCOMPLETE");
     rvi.run(ExitCode.RUN_INVALID, "review", incomplete);
   }
 
@@ -146,7 +146,10 @@ final class ReviewCommandTest {
         "--rate 40k | --rate must be a number",
         "--rate 40.000 | --rate must be a number",
         "--rate 10 --record-bytes 0 | --record-bytes must be a size",
-        "--rate 10 --record-bytes 1kB | such as 200 or 4KiB",
+        "--rate 10 --record-bytes 1kb | such as 200, 1kB or 4KiB",
+        "--rate 10 --record-bytes 2GB | from 1B to 1GiB",
+        "--rate 200Mb/s | or of bytes, such as 200MB/s",
+        "--replicas 4 | a review derives the replica count",
         "--record-bytes 200 | --record-bytes needs --rate",
         "--fsync 1ms | no bundle has a design to review"
       })

@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.review.Candidates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.bundle.Catalog;
@@ -167,7 +168,7 @@ final class ReviewPropertiesTest {
             new Load(2_000, 200),
             new Load(12_000, 200),
             new Load(40_000, 200)),
-        zones > 2 ? pick(random, 0.0, 0.0, 60.0) : 0);
+        zones > 2 ? pick(random, 0.0, 0.0, 60.0) : 0, Candidates.ANY);
   }
 
   @SafeVarargs

@@ -62,8 +62,8 @@ public final class OpenEnds {
    */
   public static List<Mark> of(
       List<Forecast> forecasts, Scenario scenario, Map<String, String> values) {
-    Optional<Quantiles> link = open("linkRtt", values);
-    Optional<Quantiles> fsync = open("fsync", values);
+    Optional<Quantiles> link = open("roundTrip", values);
+    Optional<Quantiles> fsync = open("fsyncDelay", values);
     if (link.isEmpty() && fsync.isEmpty()) {
       return List.of();
     }

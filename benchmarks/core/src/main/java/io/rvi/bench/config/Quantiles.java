@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 
 /** A delay that a scenario file gives by its quantiles, which need not reach p0 and p100. */
 public final class Quantiles {
-  /** Keys such as {@code linkRtt.p99.9}; the groups are the delay and the percentage. */
-  public static final Pattern KEY = Pattern.compile("(linkRtt|fsync)\\.p(\\d+(?:\\.\\d+)?)");
+  /** Keys such as {@code roundTrip.p99.9}; the groups are the delay and the percentage. */
+  public static final Pattern KEY = Pattern.compile("(roundTrip|fsyncDelay)\\.p(\\d+(?:\\.\\d+)?)");
 
   /**
    * The fraction of the unspecified range that {@link #shortest} and {@link #longest} change. That

@@ -60,6 +60,15 @@ public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync,
         .toList();
   }
 
+  /** Whether this cluster survives the given failures. */
+  public boolean survives(Survival wanted) {
+    int voters = protocol == Protocol.MAJORITY ? replicas : coordinators;
+    return replicas - wanted.down(replicas) >= copies
+        && Tolerance.ofMajority(voters).writesResume() >= wanted.down(voters)
+        && copies > wanted.destroyed(replicas)
+        && (fsync || wanted.powerLoss() == Survival.PowerLoss.NONE);
+  }
+
   /** Returns the number of machines. Each runs at most one replica and one coordinator. */
   public int machines() {
     return Math.max(replicas, coordinators);

@@ -45,7 +45,7 @@ public record Survival(int crashes, int disks, int zones, ZoneLoss zoneLoss, Pow
    * Returns how many servers can be down at once if the given number of servers is spread evenly
    * over the zones.
    */
-  int down(int servers) {
+  public int down(int servers) {
     return Math.max(crashes, inLostZone(servers) + (zoneLoss == ZoneLoss.ZONE_AND_CRASH ? 1 : 0));
   }
 
@@ -53,7 +53,7 @@ public record Survival(int crashes, int disks, int zones, ZoneLoss zoneLoss, Pow
    * Returns how many replicas can be destroyed at once if the given number of replicas is spread
    * evenly over the zones.
    */
-  int destroyed(int replicas) {
+  public int destroyed(int replicas) {
     return Math.max(disks, inLostZone(replicas));
   }
 

@@ -1,5 +1,12 @@
 package io.rvi.bench.predict;
 
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.run.Experiments;
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.run.RunConfigReader;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.host.FsyncDelay;
+import java.util.Objects;
 import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
@@ -46,14 +53,23 @@ import java.util.stream.Stream;
  * @param assumed the keys that the file does not set, each with its assumed value
  * @param assumedLimits the resources (leader, link or disk) whose capacity is assumed because the
  *     file does not give it
+ * @param deployment the keys that only a run's reader knows, such as the backends and the p99 limit
  */
 public record ScenarioFile(
     List<Integer> replicas,
     Scenario scenario,
     Map<String, String> effective,
     List<String> assumed,
-    List<String> assumedLimits) {
+    List<String> assumedLimits,
+    Deployment deployment) {
   private static final String MAJORITY = CellKeys.MAJORITY;
+  private static final String ROUND_TRIP = CellKeys.ROUND_TRIP.key();
+  private static final String FSYNC = FsyncDelay.KEY.key();
+
+  /** The names under which the JSON output lists these keys. A file may use them too. */
+  private static final Map<String, String> JSON_NAMES =
+      Map.of(ROUND_TRIP, "linkRtt", FSYNC, "fsync", Cell.MIN_IN_SYNC, "minInSync");
+
   private static final int ASSUMED_HEADROOM = 10;
 
   private static final Setting<List<Integer>> REPLICAS =
@@ -66,7 +82,7 @@ public record ScenarioFile(
               counts.stream().allMatch(count -> count >= 1 && count <= 9) ? "" : "must be 1 to 9");
   private static final Setting<String> MIN_IN_SYNC =
       new Setting<>(
-          "minInSync",
+          Cell.MIN_IN_SYNC,
           SettingType.NAME,
           "1",
           "min.insync.replicas of ISR: a number, or majority.",
@@ -142,9 +158,12 @@ public record ScenarioFile(
    * Reads a scenario. It passes {@code notes} a line about keys that have no effect or that
    * conflict with each other.
    */
-  public static ScenarioFile read(Path file, Consumer<String> notes) {
+  public static ScenarioFile read(Path file, RunConfigReader reader, Consumer<String> notes) {
+    Map<Boolean, List<Input>> byReader =
+        Input.of(ConfigFile.read(file)).stream().collect(Collectors.partitioningBy(ScenarioFile::isOfRun));
+    List<Input> ofRun = Objects.requireNonNull(byReader.get(true));
     List<Input> inputs =
-        Input.of(ConfigFile.read(file)).stream().map(ScenarioFile::withDelayKey).toList();
+        Objects.requireNonNull(byReader.get(false)).stream().map(ScenarioFile::withStandardKey).toList();
     List<Setting<?>> quantiles =
         inputs.stream()
             .map(Input::key)
@@ -157,9 +176,17 @@ public record ScenarioFile(
     GivenValues given =
         new GivenValues(new KeyNames().add("", KEYS).add("", quantiles), inputs, problems, known);
     problems.throwIfAny();
+    Deployment deployment =
+        ofRun.isEmpty()
+            ? Deployment.UNKNOWN
+            : Deployment.read(reader, new ConfigSources(null, Map.of(), List.of()), ofRun, notes);
     try {
-      ScenarioFile read = of(given.texts());
+      ScenarioFile read = of(given.texts(), deployment);
       List<Deviation> unused = new ArrayList<>();
+      for (Input input : ofRun) {
+        read.whyUnused(input.key())
+            .ifPresent(why -> unused.add(Deviation.unused(input.key(), input.origin(), why)));
+      }
       given
           .values()
           .forEach(
@@ -169,7 +196,7 @@ public record ScenarioFile(
       Deviation.notes(unused).forEach(notes);
       if (read.outlastsDetection()) {
         notes.accept(
-            "linkRtt is too long for failureDetection, so healthy nodes would be taken for failed."
+            "roundTrip is too long for failureDetection, so healthy nodes would be taken for failed."
                 + " The predicted downtime omits those failovers; raise failureDetection to at least"
                 + " four round trips");
       }
@@ -189,7 +216,7 @@ public record ScenarioFile(
    * Returns the names of the capacity limits (disk, leader, link) whose keys match the predicate.
    */
   private static List<String> limits(Predicate<String> isAssumed) {
-    return Map.of("leader", SERVICE, "link", LINK_RATE, "disk", median("fsync")).entrySet().stream()
+    return Map.of("leader", SERVICE, "link", LINK_RATE, "disk", median(FSYNC)).entrySet().stream()
         .filter(limit -> isAssumed.test(limit.getValue().key()))
         .map(Map.Entry::getKey)
         .sorted()
@@ -209,7 +236,7 @@ public record ScenarioFile(
   private Optional<String> whyUnused(String key) {
     String name = key.split("\\.", 2)[0];
     boolean isSynced = scenario.load().persistence() != Scenario.Persistence.NONE;
-    if (name.equals("fsync") && !isSynced) {
+    if (name.equals(FSYNC) && !isSynced) {
       return Optional.of("flush is none, not group or each");
     }
     if (name.equals(PAGE_CACHE.key()) && isSynced) {
@@ -219,7 +246,7 @@ public record ScenarioFile(
       return Optional.of("commonShare is 0");
     }
     boolean needsFollowers =
-        name.equals("linkRtt")
+        name.equals(ROUND_TRIP)
             || Stream.of(LINK_RATE, RECORD_BYTES, PIPELINED, CRASHES, DETECTION, ELECTION)
                 .anyMatch(setting -> setting.key().equals(name));
     return needsFollowers && replicas.equals(List.of(1))
@@ -227,27 +254,69 @@ public record ScenarioFile(
         : Optional.empty();
   }
 
+  /** Whether a key is left to a run's reader: a run has it, and the model has no wider form. */
+  private static boolean isOfRun(Input input) {
+    Problems reportedByReader = new Problems();
+    String key = CellKeys.asRoundTrip(input, reportedByReader).key();
+    return new KeyNames().add("", KEYS).find(withStandardKey(input).key()).isEmpty()
+        ? new KeyNames().add("", Experiments.runKeys()).find(key).isPresent()
+        : new KeyNames().add("", List.of(CellKeys.ROUND_TRIP, FsyncDelay.KEY)).find(key).isPresent();
+  }
+
   /**
-   * Normalizes the key of a delay. A single value is taken as the delay's median, which makes the
-   * delay constant because sigma defaults to 0. The suffixes min and max become p0 and p100.
+   * Normalizes a key. A single value of a delay is taken as its median, which makes the delay
+   * constant because sigma defaults to 0. The suffixes min and max become p0 and p100.
    */
-  private static Input withDelayKey(Input input) {
+  private static Input withStandardKey(Input input) {
     String key =
         input
             .key()
             .toLowerCase(Locale.ROOT)
-            .replaceFirst("^link[-_]?rtt", "linkRtt")
+            .replaceFirst("^(link[-_]?rtt|round[-_]?trip)", ROUND_TRIP)
+            .replaceFirst("^fsync([-_]?delay)?", FSYNC)
             .replaceFirst("\\.min(imum)?$", ".p0")
             .replaceFirst("\\.max(imum)?$", ".p100");
-    if (key.equals("linkRtt") || key.equals("fsync")) {
+    if (key.equals(ROUND_TRIP) || key.equals(FSYNC)) {
       return input.withKey(key + ".median");
     }
-    return Quantiles.KEY.matcher(key).matches() ? input.withKey(key) : input;
+    if (key.matches("min[-_. ]?in[-_. ]?sync")) {
+      return input.withKey(Cell.MIN_IN_SYNC);
+    }
+    return key.startsWith(ROUND_TRIP + ".") || key.startsWith(FSYNC + ".") ? input.withKey(key) : input;
   }
 
-  private static ScenarioFile of(Map<String, String> texts) {
+  /** Returns a key, or a text that starts with one, under the name that the JSON output has. */
+  public static String inJson(String text) {
+    return JSON_NAMES.entrySet().stream()
+        .filter(name -> text.startsWith(name.getKey()))
+        .map(name -> name.getValue() + text.substring(name.getKey().length()))
+        .findFirst()
+        .orElse(text);
+  }
+
+  /** Adds the delays that are given in a run's form, each of which must be the only one. */
+  private static Map<String, String> withDelays(Map<String, String> texts, Deployment deployment) {
+    Map<String, String> all = new TreeMap<>(texts);
+    Consumer<Setting<String>> add =
+        key -> {
+          if (texts.keySet().stream().anyMatch(other -> other.startsWith(key.key() + "."))) {
+            throw deployment.refusal(key, "is given in two forms; remove one");
+          }
+          all.put(key.key(), deployment.value(key).orElseThrow());
+        };
+    deployment.roundTrip().ifPresent(any -> add.accept(CellKeys.ROUND_TRIP));
+    deployment.fsync().ifPresent(any -> add.accept(FsyncDelay.KEY));
+    return all;
+  }
+
+  private static ScenarioFile of(Map<String, String> own, Deployment deployment) {
+    Map<String, String> texts = withDelays(own, deployment);
+    if (deployment.fsync().isPresent()) {
+      // A run syncs by default.
+      texts.putIfAbsent(FLUSH.key(), RunKeys.FLUSH.defaultText());
+    }
     Map<String, String> plain = new TreeMap<>(texts);
-    plain.keySet().removeIf(key -> Quantiles.KEY.matcher(key).matches());
+    plain.keySet().removeIf(key -> Quantiles.KEY.matcher(key).matches() || key.equals(ROUND_TRIP) || key.equals(FSYNC));
     Settings given = Settings.resolve(KEYS, plain);
     List<Integer> replicas = given.get(REPLICAS).stream().sorted().distinct().toList();
     Optional<Integer> min =
@@ -281,17 +350,21 @@ public record ScenarioFile(
             new Scenario.Delays(
                 seconds(given, CLIENT_RTT),
                 service,
-                delay("linkRtt", given, texts),
+                deployment.roundTrip().orElseGet(() -> delay(ROUND_TRIP, given, texts)),
                 linkRate,
-                delay("fsync", given, texts),
+                deployment.fsync().orElseGet(() -> delay(FSYNC, given, texts)),
                 given.get(PIPELINED)),
             failures(given));
+    return withDefaults(replicas, scenario, texts, raised, deployment);
+  }
+
+  private static ScenarioFile withDefaults(List<Integer> replicas, Scenario scenario, Map<String, String> texts, Map<Setting<?>, String> raised, Deployment deployment) {
     Map<String, String> effective = new TreeMap<>(texts);
     List<String> assumed = new ArrayList<>();
     Set<String> defaults = new HashSet<>();
     for (Setting<?> key : KEYS) {
       boolean isReplaced =
-          texts.keySet().stream().anyMatch(text -> replaces(text, key.key())) || given.isSet(key);
+          texts.keySet().stream().anyMatch(text -> replaces(text, key.key())) || texts.containsKey(key.key());
       if (!isReplaced) {
         String text = raised.getOrDefault(key, key.defaultText());
         assumed.add(key.key() + " " + text);
@@ -299,19 +372,19 @@ public record ScenarioFile(
         effective.put(key.key(), text);
       }
     }
-    for (String name : List.of("linkRtt", "fsync")) {
+    for (String name : List.of(ROUND_TRIP, FSYNC)) {
       Quantiles.of(name, texts).map(Quantiles::assumed).ifPresent(assumed::addAll);
     }
-    return new ScenarioFile(replicas, scenario, effective, assumed, limits(defaults::contains));
+    return new ScenarioFile(replicas, scenario, effective, assumed, limits(defaults::contains), deployment);
   }
 
   /**
-   * Whether {@code text} is a quantile key of the same delay as {@code key}, and so replaces that
+   * Whether {@code text} is the same delay as {@code key}, or a quantile of it, and so replaces that
    * delay's median or spread.
    */
   private static boolean replaces(String text, String key) {
     Matcher quantile = Quantiles.KEY.matcher(text);
-    return quantile.matches() && key.startsWith(quantile.group(1) + ".");
+    return key.startsWith((quantile.matches() ? quantile.group(1) : text) + ".");
   }
 
   private static Scenario.Failures failures(Settings given) {
@@ -348,7 +421,7 @@ public record ScenarioFile(
     return new Setting<>(
         name + ".median",
         new SettingType<>(expected, Lifetimes.TYPE.reader(), Lifetimes.TYPE.writer()),
-        name.equals("fsync") ? "1ms" : "500us",
+        name.equals(FSYNC) ? "1ms" : "500us",
         "The median of the delay.",
         CLIENT_RTT.check());
   }
@@ -388,12 +461,12 @@ public record ScenarioFile(
         FLUSH,
         CLIENT_RTT,
         SERVICE,
-        median("linkRtt"),
-        sigma("linkRtt"),
+        median(ROUND_TRIP),
+        sigma(ROUND_TRIP),
         LINK_RATE,
         PIPELINED,
-        median("fsync"),
-        sigma("fsync"),
+        median(FSYNC),
+        sigma(FSYNC),
         MTTF,
         MTTR,
         COMMON,

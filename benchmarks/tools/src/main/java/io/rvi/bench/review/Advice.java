@@ -53,6 +53,8 @@ record Advice(String purpose, List<String> settings) {
   /** Placeholder host names. Their number is also the maximum replica count of a suggested run. */
   private static final List<String> HOSTS = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i");
 
+  static final int REPLICAS_MAX = HOSTS.size();
+
   /**
    * Returns the advice for a design, or empty if no run would help. Undecided time limits take
    * priority, because theory already determines which failures the design survives.
@@ -82,7 +84,7 @@ record Advice(String purpose, List<String> settings) {
       subjects.addAll(design.evidence().missing());
     }
     Sizing sizing = design.sizing();
-    if (subjects.isEmpty() || sizing.replicas() > HOSTS.size()) {
+    if (subjects.isEmpty() || sizing.replicas() > REPLICAS_MAX) {
       return Optional.empty();
     }
     // Zone trials leave Kafka's controllers running, so only rvi's own ISR backend can show that
@@ -90,7 +92,7 @@ record Advice(String purpose, List<String> settings) {
     String backend =
         !isTimed && subjects.contains(Subject.ZONES)
             ? design.family().key
-            : design.family().product;
+            : wanted.candidates().backend(design.family());
     List<String> settings = new ArrayList<>();
     settings.add(
         "experiment="
@@ -188,7 +190,7 @@ record Advice(String purpose, List<String> settings) {
   }
 
   /** Returns the load that is closest to the reader's load and within the limits of a run. */
-  private static Load runnable(Load load) {
+  static Load runnable(Load load) {
     double rate = load.isGiven() ? Math.ceil(load.recordsPerSecond()) : USUAL_RATE;
     return new Load(
         Math.min(Arrivals.RATE_MAX, Math.max(RATE_MIN, rate)),

@@ -1,5 +1,6 @@
 package io.rvi.bench.review;
 
+import io.rvi.bench.model.Sizing;
 import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.model.Survival.PowerLoss;
@@ -29,7 +30,7 @@ public final class Answer {
   Answer(Library library, Requirements wanted) {
     this.library = library;
     this.wanted = wanted;
-    all = Recommendation.of(library, wanted.survival());
+    all = Recommendation.of(library, wanted);
   }
 
   private Timing timing(Recommendation one) {
@@ -70,6 +71,7 @@ public final class Answer {
     return Stream.of(
             all.stream().map(one -> one.evidence().summary()),
             Stream.of(roundTrips()),
+            new CandidateTable(library, wanted).table().rows().stream().flatMap(List::stream),
             times().items().stream())
         .flatMap(Function.identity());
   }
@@ -99,8 +101,46 @@ public final class Answer {
   }
 
   private Sentence roundTrips() {
-    return new RoundTrips(library, all.stream().map(Recommendation::sizing).toList(), wanted)
-        .sentence();
+    return premise(library, all.stream().map(Recommendation::sizing).toList(), wanted);
+  }
+
+  /** Returns what the conclusion's reader must know about the times on which it rests. */
+  static Sentence premise(Library library, List<Sizing> designs, Requirements wanted) {
+    Sentence text = new RoundTrips(library, designs, wanted).sentence();
+    designs.stream()
+        .flatMap(one -> new Nearest(library, one, wanted).latency().stream())
+        .map(one -> one.network().simulated())
+        .filter(parts -> !parts.isEmpty())
+        .findFirst()
+        .ifPresent(
+            parts ->
+                text.separate(" ")
+                    .say("The latencies come from a simulated " + parts)
+                    .say(", so confirm them on the target machines."));
+    return text;
+  }
+
+  /** Returns the table of the sizes that the reader listed, unless each protocol has only one. */
+  List<Block> candidates() {
+    CandidateTable listed = new CandidateTable(library, wanted);
+    return listed.isNeeded() ? List.of(listed.table()) : List.of();
+  }
+
+  /** Advises a local run, unless the reader's own runs already answer for every design. */
+  private Sentence localRun() {
+    List<Sizing> designs = wanted.candidates().all(wanted.survival());
+    boolean isAsked =
+        wanted.roundTripMs() + wanted.fsyncMs() + wanted.p99Ms() > 0
+            || !wanted.candidates().path().isEmpty();
+    boolean isAnswered =
+        designs.stream()
+            .map(one -> new Timing(library, one, wanted))
+            .allMatch(
+                one ->
+                    one.times().p99().at(wanted.p99Ms())
+                        .map(verdict -> verdict.status() != Status.OPEN)
+                        .orElseGet(() -> one.nearest().latency().filter(found -> found.time().source().decides()).isPresent()));
+    return isAsked && !isAnswered ? LocalRun.advice(wanted, designs) : new Sentence();
   }
 
   Items times() {
@@ -129,8 +169,10 @@ public final class Answer {
     blocks.add(question());
     blocks.addAll(choice());
     blocks.addAll(table());
+    candidates().forEach(table -> blocks.addAll(List.of(blank, table)));
     blocks.add(new Items(lines.subList(own, lines.size())));
     List<Sentence> notes = new ArrayList<>(notes());
+    Stream.of(localRun()).filter(advice -> !advice.isEmpty()).forEach(notes::add);
     for (Recommendation one : left()) {
       Advice.of(one, timing(one)).ifPresent(advice -> notes.add(advice.sentence(duration)));
     }
@@ -228,8 +270,7 @@ public final class Answer {
     String reason =
         source.decides()
             ? "no reliable time fits these designs and conditions"
-            : (source.hasSimulatedDisk() ? "a simulated disk's" : source.validity())
-                + " times decide nothing";
+            : source.validity() + " times decide nothing";
     return hasFailures
         ? "used for failures only, as " + reason
         : "not used for sizing, as no failure trial fits and " + reason;

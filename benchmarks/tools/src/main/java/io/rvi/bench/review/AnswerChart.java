@@ -13,36 +13,27 @@ import java.util.stream.Stream;
  * shows latency if the reader gave a latency limit. Otherwise it shows stalls, in which the
  * protocols differ most.
  *
- * <p>Latencies are charted only if they were measured side by side. If no run resembles the
- * reader's system, there is no chart.
+ * <p>Latencies are charted only if they were measured side by side. If no run that resembles the reader's system compares two designs, there is no chart.
  */
 record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) {
-  /**
-   * Returns the chart, preferring one that shows all designs. The result is empty if no run
-   * resembles the reader's system.
-   */
   Optional<Bars> bars() {
-    List<Bars> charts =
-        (wanted.p99Ms() > 0 ? Stream.of(latencies(), stalls()) : Stream.of(stalls(), latencies()))
-            .flatMap(Optional::stream)
-            .filter(one -> one.readings().findAny().isPresent())
-            .toList();
-    return charts.stream()
-        .filter(
-            one -> one.readings().map(MeasuredFigure::cell).distinct().count() == designs.size())
-        .findFirst()
-        .or(() -> charts.stream().findFirst());
+    return (wanted.p99Ms() > 0 ? Stream.of(latencies(), stalls()) : Stream.of(stalls(), latencies()))
+        .flatMap(Optional::stream)
+        .filter(one -> one.readings().map(MeasuredFigure::cell).distinct().count() > 1)
+        .findFirst();
   }
 
   private Optional<Bars> latencies() {
-    List<Latency> all =
+    CandidateTable listed = new CandidateTable(library, wanted);
+    List<Latency> all = listed.isNeeded() ? listed.latencies() :
         comparable(designs.stream().flatMap(one -> one.latency().stream()).toList(), Latency::time);
     Map<String, List<MeasuredFigure>> groups = new LinkedHashMap<>();
     groups.put("Median", all.stream().flatMap(one -> one.median().stream()).toList());
-    groups.put("p99", all.stream().filter(one -> !one.isMedian()).map(Latency::time).toList());
+    groups.put("p99", all.stream().flatMap(one -> one.p99().stream()).toList());
+    String title = "Append latency" + (wanted.p99Ms() > 0 ? " against a p99 limit of " + Words.ms(wanted.p99Ms()) : "");
     return all.stream()
         .findFirst()
-        .map(first -> new Bars("Append latency", "cluster", groups, first.network().words()));
+        .map(first -> new Bars(title, "cluster", groups, first.network().words()));
   }
 
   private Optional<Bars> stalls() {

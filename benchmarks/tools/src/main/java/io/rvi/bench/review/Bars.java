@@ -36,6 +36,7 @@ record Bars(
 
   private BarPlot plot() {
     List<MeasuredFigure> shown = readings().toList();
+    boolean hasSizes = shown.stream().map(one -> one.cell().replicas()).distinct().count() > 1;
     BarPlot plot =
         new BarPlot(shown.stream().map(one -> one.cell().backend()).distinct().toList(), "ms");
     groups.forEach(
@@ -47,7 +48,7 @@ record Bars(
                         plot.add(
                             group,
                             bar.cell().backend(),
-                            Words.design(bar.cell()),
+                            Words.design(bar.cell()) + (hasSizes ? ", " + Words.size(bar.cell()) : ""),
                             bar.source().details().shown(bar.figure()))));
     return plot;
   }

@@ -65,7 +65,7 @@ record Controls(Requirements wanted) {
                                 0,
                                 0,
                                 wanted.load(),
-                                wanted.farRoundTripMs())))
+                                wanted.farRoundTripMs(), wanted.candidates())))
         .toList();
   }
 

@@ -55,6 +55,13 @@ final class Evidence {
   Evidence(Library library, Sizing sizing, Survival wanted) {
     this.library = library;
     this.sizing = sizing;
+    if (!sizing.survives(wanted)) {
+      Sizing least = Sizing.smallest(sizing.protocol(), wanted).orElseThrow();
+      vetoes.add(
+          Sentence.of(
+              ("no listed design survives these failures, which take " + Words.size(least))
+                  + (least.fsync() ? ", with fsync." : ".")));
+    }
     checkSafety();
     if (wanted.losesZone()) {
       checkZone(wanted);

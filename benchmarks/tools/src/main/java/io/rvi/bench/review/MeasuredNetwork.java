@@ -1,5 +1,10 @@
 package io.rvi.bench.review;
 
+import io.rvi.bench.config.CellKeys;
+import io.rvi.bench.link.RoundTrip;
+import io.rvi.bench.link.Delay;
+import io.rvi.bench.host.FsyncDelay;
+import java.util.Optional;
 import io.rvi.bench.figure.Digits;
 import io.rvi.bench.report.ConditionsText;
 import io.rvi.bench.report.Subject;
@@ -175,7 +180,46 @@ record MeasuredNetwork(
    */
   boolean suitsDisk(Requirements wanted) {
     return !source.hasSimulatedDisk()
-        || Math.abs(Math.log(wanted.fsyncMs() / source.fsyncMs())) <= Math.log(2);
+        || Math.abs(Math.log(wanted.fsyncMs() / source.fsyncMs())) <= Math.log(2)
+        || (wanted.fsyncMs() > 0 && wanted.fsyncMs() == source.addedFsyncMs())
+        || wanted.candidates().text(FsyncDelay.KEY).map(FsyncDelay::parse).equals(Optional.of(source.fsyncDelay()));
+  }
+
+  /**
+   * Whether the run's delays vary as the reader's do. A p99 follows the rare delays, so one that was
+   * measured with other such delays decides nothing.
+   */
+  boolean hasTailsOf(Requirements wanted) {
+    Candidates given = wanted.candidates();
+    Optional<FsyncDelay> disk = given.text(FsyncDelay.KEY).map(FsyncDelay::parse);
+    Optional<Delay> link = given.text(CellKeys.ROUND_TRIP).map(RoundTrip::eachWay).map(Delay::parse);
+    return (disk.equals(Optional.of(source.fsyncDelay()))
+            || (isConstant(source.fsyncDelay()) && disk.stream().allMatch(MeasuredNetwork::isConstant)))
+        && (link.equals(source.linkDelay())
+            || link.stream().allMatch(Delay.Constant.class::isInstance));
+  }
+
+  private static boolean isConstant(FsyncDelay delay) {
+    return delay.usual() instanceof Delay.Constant && delay.stall().meanNs() == 0;
+  }
+
+  /** The part of the round trip that the run simulated for all of its latencies. */
+  private double addedMs() {
+    return subject == Subject.RATES || subject == Subject.STALLS || subject == Subject.ROUND_TRIPS
+        ? 0
+        : source.linkDelay().map(oneWay -> oneWay.meanNs() * 2e-6).orElse(0.0);
+  }
+
+  /** Names what the reader's own run simulated, such as {@code network and disk}. It may be empty. */
+  String simulated() {
+    if (source.isPublished()) {
+      return "";
+    }
+    boolean hasLinks = addedMs() > 0 || subject == Subject.ROUND_TRIPS;
+    if (source.hasSimulatedDisk()) {
+      return hasLinks ? "network and disk" : "disk";
+    }
+    return hasLinks ? "network" : "";
   }
 
   /**
@@ -183,7 +227,7 @@ record MeasuredNetwork(
    * the run is also met on the reader's hardware.
    */
   boolean canAdmit(Requirements wanted, boolean syncs) {
-    return compare(wanted, syncs, (measured, given) -> given <= measured * TOLERANCE);
+    return compare(wanted, syncs, roundTripMs, source.fsyncMs(), (measured, given) -> given <= measured * TOLERANCE);
   }
 
   /**
@@ -191,14 +235,19 @@ record MeasuredNetwork(
    * in the run is also missed on the reader's hardware.
    */
   boolean canReject(Requirements wanted, boolean syncs) {
-    return compare(wanted, syncs, (measured, given) -> measured <= given * TOLERANCE);
+    return compare(wanted, syncs, asAsked(roundTripMs, addedMs()), asAsked(source.fsyncMs(), source.addedFsyncMs()), (measured, given) -> measured <= given * TOLERANCE);
   }
 
-  private boolean compare(Requirements wanted, boolean syncs, BiPredicate<Double, Double> holds) {
+  /** A simulated time counts as the one asked for, unless the machine added much to it. */
+  private static double asAsked(double measuredMs, double addedMs) {
+    return addedMs > 0 && areSimilar(measuredMs, addedMs) ? addedMs : measuredMs;
+  }
+
+  private boolean compare(Requirements wanted, boolean syncs, double tripMs, double fsyncMs, BiPredicate<Double, Double> holds) {
     return (wanted.roundTripMs() == 0
             ? distance(wanted) == 0
-            : holds.test(roundTripMs, wanted.roundTripMs()))
-        && (!syncs || wanted.fsyncMs() == 0 || holds.test(source.fsyncMs(), wanted.fsyncMs()));
+            : holds.test(tripMs, wanted.roundTripMs()))
+        && (!syncs || wanted.fsyncMs() == 0 || holds.test(fsyncMs, wanted.fsyncMs()));
   }
 
   String words() {
@@ -206,6 +255,6 @@ record MeasuredNetwork(
         ? ""
         : ConditionsText.join(
             subject == Subject.ZONES && !source.isOnHosts() ? "simulated zones" : "",
-            "round trip " + Words.ms(Words.rough(roundTripMs)));
+            (subject != Subject.ZONES && addedMs() > 0 ? "simulated round trip " : "round trip ") + Words.ms(Words.rough(roundTripMs)));
   }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *       write time that is physically possible on the reader's hardware.
  *   <li>The run's round trip is within 1 ms or a factor of 1.25 of the reader's. If writes wait for
  *       an fsync, the same applies to the fsync time. A run on a simulated disk counts only if the
- *       reader gives {@code --fsync}, and only if that value is within a factor of two of the
+ *       reader gives an fsync time, and only if that value is within a factor of two of the
  *       disk's median.
  *   <li>If the reader has several zones, the run did not use plain loopback.
  *   <li>The run's replica count is within two of the recommended one.
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>Among such runs, those with a round trip below 5 ms come first if the reader gave none. Next,
- * the reader's own VALID runs are preferred. Among the best of these, a run that measured both
+ * the reader's own VALID runs are preferred, and then the reader's other simulations. Among the best of these, a run that measured both
  * protocols wins, because only its times can be compared. After that, Kafka is preferred to rvi's
  * ISR, then a usual client to one with a single request in flight, and then a p99 to a median. Ties
  * go to a typical network, then to the rate that is nearest to the reader's, which may be a step of
@@ -56,22 +56,25 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
       return time.sibling(network.prefix() + "p50").filter(MeasuredFigure::hasValue);
     }
 
+    Optional<MeasuredFigure> p99() {
+      return isMedian() ? Optional.empty() : Optional.of(time);
+    }
+
     boolean isComparableWith(Latency other) {
       return network.equals(other.network) && isMedian() == other.isMedian();
     }
   }
 
   /** Returns the search for the other protocol's cluster that meets the same requirements. */
-  private Nearest rival() {
+  private Optional<Nearest> rival() {
     Family other = Family.of(sizing) == Family.RAFT ? Family.ISR : Family.RAFT;
-    return new Nearest(
-        library, Sizing.smallest(other.protocol, wanted.survival()).orElseThrow(), wanted);
+    return wanted.candidates().chosen(other, wanted.survival()).map(one -> new Nearest(library, one, wanted));
   }
 
   Optional<Latency> latency() {
     boolean isRaft = Family.of(sizing) == Family.RAFT;
     List<Latency> own = candidates();
-    List<Latency> others = rival().candidates();
+    List<Latency> others = rival().map(Nearest::candidates).orElse(List.of());
     // Both protocols go through the ISR candidates in order, so that they choose the same run.
     for (Latency isr : isRaft ? others : own) {
       for (Latency raft : isRaft ? own : others) {
@@ -100,7 +103,7 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
             system.roundTripMs(),
             wanted.fsyncMs(),
             wanted.survival().zones(),
-            wanted.load()),
+            wanted.load(), wanted.candidates()),
         absent -> candidates(system));
   }
 
@@ -111,7 +114,8 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
                 (Latency one) ->
                     system.roundTripMs() == 0
                         && one.network.roundTripMs() >= MeasuredNetwork.DISTANT_MS)
-            .thenComparing(one -> !one.time.source().decides());
+            .thenComparing(one -> !one.time.source().decides())
+            .thenComparing(one -> !one.time.source().decides() && one.network.simulated().isEmpty());
     Comparator<Latency> byPreference =
         byRelevance
             .thenComparing(one -> !Family.of(sizing).isProduct(one.time.cell()))
@@ -209,7 +213,7 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
   boolean isStallApart() {
     Optional<Source> own = stall().map(MeasuredFigure::source);
     return Family.of(sizing) == Family.ISR
-        && rival().stall().filter(raft -> !own.equals(Optional.of(raft.source()))).isPresent();
+        && rival().flatMap(Nearest::stall).filter(raft -> !own.equals(Optional.of(raft.source()))).isPresent();
   }
 
   /**
@@ -249,6 +253,7 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
     return readings.stream()
         .filter(MeasuredFigure::hasValue)
         .filter(one -> Family.of(sizing).includes(one.cell()))
+        .filter(one -> wanted.candidates().includes(one.cell()))
         .filter(one -> Family.syncs(one.cell()) == sizing.fsync());
   }
 
@@ -264,7 +269,7 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
 
   private Sentence describe(Latency latency) {
     MeasuredFigure time = latency.time;
-    Optional<Latency> other = rival().latency();
+    Optional<Latency> other = rival().flatMap(Nearest::latency);
     boolean isPaired = other.filter(latency::isComparableWith).isPresent();
     // The review quotes Raft first, so ISR's sentence says what holds for both.
     boolean isSecond = Family.of(sizing) == Family.ISR && other.isPresent();

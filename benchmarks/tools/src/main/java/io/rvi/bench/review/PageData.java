@@ -64,8 +64,8 @@ final class PageData {
    * round trips]}.
    */
   private JsonNode answer(Survival survival) {
-    List<Recommendation> all = Recommendation.of(library, survival);
     Requirements wanted = controls.wanted().with(survival);
+    List<Recommendation> all = Recommendation.of(library, wanted);
     Matrix table = Recommendation.table(all, wanted, one -> one.evidence().veto().isPresent());
     List<Sizing> sizes = all.stream().map(Recommendation::sizing).toList();
     return NODES
@@ -125,7 +125,7 @@ final class PageData {
             share(
                 array(
                     controls.hardware(survival).stream()
-                        .map(one -> markup(new RoundTrips(library, sizes, one).sentence())))));
+                        .map(one -> markup(Answer.premise(library, sizes, one))))));
   }
 
   private int times(Times times) {

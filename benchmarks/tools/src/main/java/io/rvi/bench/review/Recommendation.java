@@ -36,9 +36,9 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
    * Returns the recommendations for Raft and ISR, in that order. The list is empty if the failures
    * cannot be survived.
    */
-  static List<Recommendation> of(Library library, Survival wanted) {
-    return Stream.of(Family.values())
-        .flatMap(family -> Sizing.smallest(family.protocol, wanted).stream())
+  static List<Recommendation> of(Library library, Requirements requirements) {
+    Survival wanted = requirements.survival();
+    return requirements.candidates().chosen(wanted).stream()
         .map(
             sizing ->
                 new Recommendation(
@@ -170,7 +170,16 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
   static String choice(
       List<Recommendation> all, List<Recommendation> left, Predicate<Recommendation> isOpen) {
     if (left.isEmpty()) {
-      return all.isEmpty() ? TWO_ZONES : "Neither protocol meets these requirements.";
+      return switch (all.size()) {
+        case 0 -> TWO_ZONES;
+        case 1 -> all.get(0).family().title + " does not meet these requirements.";
+        default -> "Neither protocol meets these requirements.";
+      };
+    }
+    if (all.size() == 1) {
+      Recommendation only = all.get(0);
+      return (only.family().title + " needs " + only.needs() + ".")
+          + (isOpen.test(only) ? " It is not" + UNCONFIRMED : "");
     }
     if (left.size() == 1) {
       Recommendation only = left.get(0);
@@ -210,12 +219,18 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
               + " instead of "
               + raft.replicas());
     }
+    if (reasons.isEmpty()) {
+      return "Choose Raft unless you already operate Kafka: ISR saves neither fsync nor a copy here, "
+          + (raft.machineFailures() == 0
+              ? "and needs a controller."
+              : "and a dead or slow follower stalls its partitions. A leader crash stalls both.");
+    }
     return "Choose Raft if "
         + (raft.machineFailures() == 0
             ? "there should be no controller to operate"
             : "a dead or slow follower must not stall a partition")
         + ", and ISR to "
-        + (reasons.isEmpty() ? "use Kafka" : String.join(" or to ", reasons))
+        + String.join(" or to ", reasons)
         + (raft.machineFailures() == 0 ? "." : ". A leader crash stalls both.");
   }
 

@@ -27,7 +27,8 @@ public record Requirements(
     double p99Ms,
     double stallMs,
     Load load,
-    double farRoundTripMs) {
+    double farRoundTripMs,
+    Candidates candidates) {
   public static final Requirements USUAL = new Requirements(Survival.USUAL, 0, 0, 0, 0);
 
   /** The round trip that is assumed between distant sites if the reader gives none. */
@@ -41,7 +42,7 @@ public record Requirements(
       double p99Ms,
       double stallMs,
       Load load) {
-    this(survival, roundTripMs, fsyncMs, p99Ms, stallMs, load, 0);
+    this(survival, roundTripMs, fsyncMs, p99Ms, stallMs, load, 0, Candidates.ANY);
   }
 
   /** Requirements without a load. */
@@ -51,7 +52,7 @@ public record Requirements(
   }
 
   Requirements with(Survival other) {
-    return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs, load, farRoundTripMs);
+    return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs, load, farRoundTripMs, candidates);
   }
 
   /** Returns a lower bound on the latency of a write. The bound holds for the best leader. */
@@ -90,7 +91,7 @@ public record Requirements(
   }
 
   private Requirements withRoundTrip(double ms) {
-    return new Requirements(survival, ms, fsyncMs, p99Ms, stallMs, load);
+    return new Requirements(survival, ms, fsyncMs, p99Ms, stallMs, load, 0, candidates);
   }
 
   /** Returns the sentence that gives {@link #writeMs} and its premise. It may be empty. */

@@ -1,5 +1,6 @@
 package io.rvi.bench.review;
 
+import java.util.function.Function;
 import io.rvi.bench.figure.ResultId;
 import io.rvi.bench.model.Survival;
 import io.rvi.bench.model.Survival.PowerLoss;
@@ -222,7 +223,7 @@ public final class Review {
     Controls controls = new Controls(wanted);
     Stream<Sentence> cited =
         Stream.concat(
-            Stream.concat(appendix.cited(), bars(answer(wanted))), drawn.map(MeasuredFigure::cite));
+            Stream.of(appendix.cited(), answer(wanted).cited(), bars(answer(wanted))).flatMap(Function.identity()), drawn.map(MeasuredFigure::cite));
     return new Form(
         controls.fieldsets(), new PageData(library, controls).text(cited), List.of(box));
   }
@@ -233,7 +234,11 @@ public final class Review {
     if (!losses.isEmpty()) {
       blocks.add(new Paragraph(Style.PLAIN, losses));
     }
-    chart(answer).ifPresent(chart -> blocks.add(Group.of("asked", chart)));
+    List<Block> asked = new ArrayList<>(answer.candidates());
+    chart(answer).ifPresent(asked::add);
+    if (!asked.isEmpty()) {
+      blocks.add(new Group("asked", asked));
+    }
     List<String> limits = new ArrayList<>(caveats);
     limits.add(timeLimit());
     return List.of(new Section("recommendation", "Recommendation", blocks), limits(limits));

@@ -132,11 +132,10 @@ public final class Source {
 
   /**
    * Whether this run's times can show that a time limit is met or missed. That requires a VALID run
-   * by the reader, on a real disk.
+   * by the reader.
    */
   boolean decides() {
     return !isPublished
-        && !hasSimulatedDisk
         && data.conditions().standing().validity() == Validity.VALID;
   }
 
@@ -246,7 +245,12 @@ public final class Source {
   }
 
   double fsyncMs() {
-    return millis(environment().fsync());
+    return Math.max(millis(environment().fsync()), addedFsyncMs());
+  }
+
+  /** The usual delay that the run added to each fsync. */
+  double addedFsyncMs() {
+    return hasSimulatedDisk ? fsyncDelay().usual().meanNs() / 1e6 : 0;
   }
 
   /** A time in milliseconds, or 0 if it is unknown. */
@@ -343,7 +347,7 @@ public final class Source {
     }
   }
 
-  private FsyncDelay fsyncDelay() {
+  FsyncDelay fsyncDelay() {
     return FsyncDelay.parse(settings().fsyncDelay().orElse("0ms"));
   }
 

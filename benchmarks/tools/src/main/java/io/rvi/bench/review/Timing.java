@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  *       A stall limit below four times the shortest practical timer always rules out the design,
  *       because a failover is expected to take that long. If the cluster must survive a zone loss,
  *       only a zone trial can meet the limit.
+ *   <li>A run on a simulated disk decides only a p99, and only if the reader has such a disk.
  *   <li>If a run measured both Kafka and rvi's ISR, Kafka's time decides.
  * </ul>
  *
@@ -95,6 +96,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
         library.sources.stream()
             .flatMap(source -> source.data().cells().stream())
             .filter(Family.ISR::isProduct)
+            .filter(wanted.candidates()::includes)
             .toList();
     if (Family.of(sizing) != Family.ISR || !sizing.fsync() || ofKafka.isEmpty()) {
       return "";
@@ -147,6 +149,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   private Stream<Measured> ownLatencies(MeasuredNetwork network) {
     return network
         .atRatesFor(wanted.load())
+        .filter(links -> links.suitsDisk(wanted) && links.hasTailsOf(wanted))
         .flatMap(links -> own(links.sustained("p99")).map(p99 -> ownLatency(links, p99)));
   }
 
@@ -155,7 +158,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
    * leader can skip the round trip, because the run's commits needed that round trip.
    */
   private Measured ownLatency(MeasuredNetwork network, MeasuredFigure p99) {
-    Sentence words = inRun(p99, " had a p99 of ", p99.atRate());
+    Sentence words = inRun(p99, " had a p99 of ", p99.atRate().append(Sentence.of(network.simulated()).between(" on a simulated ", "")));
     boolean isPossible = Figures.value(p99.figure()) >= wanted.writeMs(sizing);
     Load run = network.loadOf(p99);
     return on(network, wanted.forWrites(sizing), Measured.p99(p99.source(), p99.figure(), words))
@@ -175,7 +178,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   private Stream<MeasuredNetwork> stallNetworks() {
     return Stream.concat(
         ownNetworks().filter(one -> one.subject() == Subject.ZONES),
-        library.sources.stream().filter(Source::decides).map(MeasuredNetwork::ofCrashes));
+        library.sources.stream().filter(Source::decides).map(MeasuredNetwork::ofCrashes))
+        .filter(one -> !one.source().hasSimulatedDisk());
   }
 
   /**
@@ -214,6 +218,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     List<MeasuredFigure> all =
         readings.stream()
             .filter(MeasuredFigure::hasValue)
+            .filter(one -> wanted.candidates().includes(one.cell()))
             .filter(
                 one ->
                     Family.hasSize(one.cell(), sizing)

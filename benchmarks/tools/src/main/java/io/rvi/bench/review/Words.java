@@ -69,6 +69,11 @@ final class Words {
         + (Replication.of(cell) == Replication.IN_SYNC_SET ? ", min ISR " + cell.minInSync() : "");
   }
 
+  static String size(Sizing design) {
+    return Figures.count(design.replicas(), "replica", "replicas")
+        + (Family.of(design) == Family.ISR ? ", min ISR " + design.copies() : "");
+  }
+
   /** Describes the size of a cell, leaving out its min ISR if that equals the recommended one. */
   static String size(Cell cell, Sizing recommended) {
     return cell.minInSync() == recommended.copies()

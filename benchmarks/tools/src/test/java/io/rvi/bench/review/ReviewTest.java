@@ -151,6 +151,24 @@ final class ReviewTest {
         .isEqualTo(status == Status.MISSED ? Status.OPEN : status);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1ms, 1, MET, MISSED", "1ms, 0, OPEN, OPEN", "1ms, 5, OPEN, OPEN", "1ms + 30ms at 1%, 1, OPEN, OPEN"})
+  void shouldJudgeAP99OnASimulationOfTheReadersSystem(String delay, double fsyncMs, Status raft, Status isr) {
+    Cell kafka = MadeUpRun.cell("kafka", 3, 2, Flush.EACH);
+    run.setting("roundTrip", "1.5ms").setting("fsyncDelay", delay).linkOverhead("500us").fsync("1400us");
+    Map.of(RAFT, 12.0, kafka, 32.0)
+        .forEach((cell, ms) -> run.time(cell, "jmh", "LatencyByReplicas.p50", ms / 2).time(cell, "jmh", "LatencyByReplicas.p99", ms));
+    Requirements wanted =
+        new Requirements(new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.ALL), 1.5, fsyncMs, 15, 0);
+
+    assertThat(status(Family.RAFT, wanted, run.own())).isEqualTo(raft);
+    assertThat(status(Family.ISR, wanted, run.own())).isEqualTo(isr);
+    String text = text(wanted, run.own());
+    assertThat(text.contains("p99 of 12 ms on a simulated network and disk")).isEqualTo(raft == Status.MET);
+    assertThat(text.contains("The latencies come from a simulated network and disk")).isEqualTo(fsyncMs == 1);
+    assertThat(text.contains("./rvi jmh")).isEqualTo(raft == Status.OPEN);
+  }
+
   @Test
   void shouldSayWhyARunWasNotUsed() {
     Source degraded = run.latency(RAFT, 10).problem(Severity.DEGRADED, ISR).own();
@@ -410,9 +428,9 @@ final class ReviewTest {
   @CsvSource({
     "seed, 2, true",
     "median fsync, 900us, true",
-    "linkDelay, 0.0ms, true",
+    "roundTrip, 0.0ms, true",
     "fsyncDelay, 0us, true",
-    "linkDelay, 5ms, false",
+    "roundTrip, 10ms, false",
     "fsyncDelay, 500us, false",
     "median fsync, 4ms, false",
     "ratePerSecond, 2000, false",
@@ -584,7 +602,8 @@ final class ReviewTest {
   void shouldGiveTheTimerInTheTitleOfTheStallsAndSayIfControllersWereSpared() {
     String chart = "figures/recommended.svg";
     run.setting("failureDetection", "600ms").stalls(RAFT, 20, 600);
-    assertThat(words(files(run.published()).get(chart))).doesNotContain("controllers stayed up");
+    assertThat(files(run.published())).as("one design compares nothing").doesNotContainKey(chart);
+    assertThat(words(files(run.stalls(ISR, 600, 700).published()).get(chart))).doesNotContain("controllers stayed up");
 
     assertThat(words(files(run.stalls(KAFKA, 600, 700).published()).get(chart)))
         .contains("Median write stall with failure detection 600ms", "controllers stayed up");
