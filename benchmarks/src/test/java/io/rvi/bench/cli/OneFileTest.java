@@ -39,9 +39,9 @@ final class OneFileTest {
             "Choose Raft unless",
             "2000 records/s of 512 B",
             "A write takes at least 2.5 ms",
-            "Crashes survived 1 2 1 1",
+            "Replica crashes survived 1 2 1 3",
             "Disk losses survived 1 2 1 1",
-            "Survives what is required yes yes yes no");
+            "Survives as required yes yes yes no");
   }
 
   @Test

@@ -169,7 +169,7 @@ public final class Answer {
     blocks.add(question());
     blocks.addAll(choice());
     blocks.addAll(table());
-    candidates().forEach(table -> blocks.addAll(List.of(blank, table)));
+    blocks.addAll(candidates());
     blocks.add(new Items(lines.subList(own, lines.size())));
     List<Sentence> notes = new ArrayList<>(notes());
     Stream.of(localRun()).filter(advice -> !advice.isEmpty()).forEach(notes::add);

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Sets the sizes that the reader's file lists side by side. All latencies come from one run. */
+/** Sets the sizes that the reader's file lists side by side. The counts are by theory, and all latencies come from one run. */
 record CandidateTable(Library library, Requirements wanted, List<Sizing> designs) {
   CandidateTable(Library library, Requirements wanted) {
     this(library, wanted, wanted.candidates().all(wanted.survival()));
@@ -36,9 +36,9 @@ record CandidateTable(Library library, Requirements wanted, List<Sizing> designs
 
   Matrix table() {
     List<List<Sentence>> rows = new ArrayList<>();
-    rows.add(row("Crashes survived", one -> Sentence.of("" + one.machineFailures())));
+    rows.add(row("Replica crashes survived", one -> Sentence.of("" + (one.replicas() - one.copies()))));
     rows.add(row("Disk losses survived", one -> Sentence.of("" + (one.copies() - 1))));
-    rows.add(row("Survives what is required", one -> Sentence.of(survives(one) ? "yes" : "no")));
+    rows.add(row("Survives as required", one -> Sentence.of(survives(one) ? "yes" : "no")));
     List<Latency> latencies = latencies();
     if (!latencies.isEmpty()) {
       String simulated = latencies.get(0).network().simulated().isEmpty() ? "" : ", simulated";

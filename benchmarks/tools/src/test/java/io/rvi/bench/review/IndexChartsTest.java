@@ -187,7 +187,7 @@ final class IndexChartsTest {
 
   @Test
   void shouldDrawTheRunWithTheShorterRoundTripInEitherOrder() {
-    Source distant = byReplicas('a', 1, 3).setting("linkDelay", "500us").published();
+    Source distant = byReplicas('a', 1, 3).setting("roundTrip", "1ms").published();
     Source near = byReplicas('b', 2, 4).published();
 
     for (List<Source> sources : List.of(List.of(distant, near), List.of(near, distant))) {

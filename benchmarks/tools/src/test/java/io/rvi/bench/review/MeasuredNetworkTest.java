@@ -1,5 +1,6 @@
 package io.rvi.bench.review;
 
+import io.rvi.bench.link.RoundTrip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,7 @@ final class MeasuredNetworkTest {
     MadeUpRun run =
         new MadeUpRun('a')
             .roundTrip("250us")
-            .setting("linkDelay", delay)
+            .setting("roundTrip", RoundTrip.of(delay))
             .setting("roundTrips", "2ms")
             .latency(MadeUpRun.RAFT, 9)
             .time(MadeUpRun.RAFT, "distance", "2ms.p50", 9);
