@@ -159,7 +159,7 @@ final class ReviewAnswersTest {
           --rate 12000 --p99 20ms       | Kafka without fsync was 8.79 ms at 24000 appends/s (3 replicas, same run)
           --rate 100000 --record-bytes 200 | ISR: There is no latency figure for a similar system at this load.
           --rate 1000                   | Kafka without fsync was 4.29 ms at 1000 appends/s (3 replicas, same run)
-          --survive zone --p99 10ms     | The p99 of Raft on framed TCP with fsync was 4.67 ms at 100 appends/s (3 replicas, round trip 1.1 ms
+          --survive zone --p99 10ms     | The p99 of Raft on framed TCP with fsync was 4.67 ms at 100 appends/s (3 replicas, simulated round trip 1.1 ms
           --survive zone+1,power=all --stall 3s | ISR: There is no latency figure
           --survive crashes=1           | on Kafka: 1 disk loss (records kept, but offline when all nodes crashed and 1 never returned)
           --survive crashes=2           | 3 crashes can stop writes.
