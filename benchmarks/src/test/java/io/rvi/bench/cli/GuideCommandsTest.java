@@ -49,6 +49,7 @@ final class GuideCommandsTest {
   void shouldPrintWhatTheDesignReviewShows() throws IOException {
     Page page = guide().filter(one -> one.file().equals(DESIGN_REVIEW)).findFirst().orElseThrow();
 
+    Files.writeString(temp.resolve("ledger.yaml"), page.blocks("yaml").get(0));
     String printed = quickCommands(page).map(this::run).collect(Collectors.joining());
 
     assertThat(page.blocks("text"))
@@ -100,6 +101,7 @@ final class GuideCommandsTest {
     if (to >= 0) {
       arguments.set(to + 1, temp.resolve(arguments.get(to + 1)).toString());
     }
+    arguments.replaceAll(word -> word.equals("ledger.yaml") ? temp.resolve(word).toString() : word);
     arguments.add(0, command.name());
     return new Shell(command.environment()).run(0, arguments.toArray());
   }

@@ -271,6 +271,9 @@ public final class Answer {
         source.decides()
             ? "no reliable time fits these designs and conditions"
             : source.validity() + " times decide nothing";
+    if (source.hasSimulatedDisk() && wanted.fsyncMs() == 0) {
+      reason = "a simulated disk's times decide nothing unless you give your fsync time";
+    }
     return hasFailures
         ? "used for failures only, as " + reason
         : "not used for sizing, as no failure trial fits and " + reason;

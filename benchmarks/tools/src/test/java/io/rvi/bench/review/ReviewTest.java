@@ -1,5 +1,8 @@
 package io.rvi.bench.review;
 
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.run.RunConfigReader;
+import io.rvi.bench.predict.Deployment;
 import static io.rvi.bench.review.MadeUpRun.ISR;
 import static io.rvi.bench.review.MadeUpRun.RAFT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -167,6 +170,25 @@ final class ReviewTest {
     assertThat(text.contains("p99 of 12 ms on a simulated network and disk")).isEqualTo(raft == Status.MET);
     assertThat(text.contains("The latencies come from a simulated network and disk")).isEqualTo(fsyncMs == 1);
     assertThat(text.contains("./rvi jmh")).isEqualTo(raft == Status.OPEN);
+  }
+
+  @Test
+  void shouldSetTheListedSizesSideBySideInATableAndAChart() {
+    List<String> keys = List.of("backend=raft,kafka", "replicas=3,5", "flush=group", "roundTrip=1.5ms");
+    Deployment file =
+        Deployment.read(new RunConfigReader(List.of()), new ConfigSources(null, Map.of(), keys), List.of(), note -> {});
+    run.setting("roundTrip", "1.5ms");
+    Map.of(RAFT, 10.0, MadeUpRun.cell("raft", 5, 0, Flush.GROUP), 14.0,
+            MadeUpRun.cell("kafka", 3, 2, Flush.EACH), 30.0, MadeUpRun.cell("kafka", 5, 3, Flush.EACH), 40.0)
+        .forEach(run::latency);
+    Requirements wanted = new Requirements(ZONE, 1.5, 0, 15, 0, Load.NONE, 0, new Candidates(file, "", Set.of()));
+
+    Map<String, String> files = new Review(List.of(run.own())).markdown(wanted, new Sentence());
+
+    assertThat(text(wanted, run.own()).replaceAll(" +", " "))
+        .contains("Choose Raft, because", "p99, simulated 10 ms 14 ms 30 ms 40 ms", "p99 limit of 15 ms met undecided missed missed");
+    assertThat(files.get(Review.MARKDOWN)).contains("| Raft, 5 replicas |", "come from a simulated network");
+    assertThat(words(files.get("figures/recommended.svg"))).contains("p99 limit of 15 ms", "5 replicas, min ISR 3");
   }
 
   @Test
