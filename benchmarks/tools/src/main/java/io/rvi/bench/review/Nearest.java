@@ -190,8 +190,21 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
     return latency()
         .map(this::describe)
         .or(() -> missedRate().filter(this::hadNoLargerRecords).map(one -> one.sentence(sizing)))
+        .or(this::doubtfulSimulation)
         .orElseGet(
             () -> Sentence.of("There is no latency figure for a similar system" + load + "."));
+  }
+
+  /** Names the reader's simulation of this system, none of whose latencies may be quoted. */
+  private Optional<Sentence> doubtfulSimulation() {
+    return library.nearest(wanted.forWrites(sizing)).stream()
+        .filter(network -> !network.simulated().isEmpty() && isSimilar(network))
+        .filter(network -> ofNearestCell(network).findAny().isPresent())
+        .findFirst()
+        .map(
+            network ->
+                Sentence.of(
+                    ("The run " + network.source().key() + " simulated this " + network.simulated()) + ", but has no reliable latency for this design."));
   }
 
   /** A rate that was missed with larger records may be within reach with the reader's. */

@@ -192,6 +192,14 @@ final class ReviewTest {
   }
 
   @Test
+  void shouldNameASimulationWhoseLatenciesAreInDoubt() {
+    run.setting("roundTrip", "1.5ms").time(RAFT, "jmh", "LatencyByReplicas.p50", 5, Mark.NOT_STEADY);
+
+    assertThat(text(new Requirements(ZONE, 1.5, 0, 15, 0), run.own()))
+        .contains("rvi:aaaaaaaaaaaa simulated this network, but has no reliable latency", "./rvi jmh");
+  }
+
+  @Test
   void shouldSayWhyARunWasNotUsed() {
     Source degraded = run.latency(RAFT, 10).problem(Severity.DEGRADED, ISR).own();
 
