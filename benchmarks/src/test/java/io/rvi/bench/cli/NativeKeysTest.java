@@ -154,6 +154,47 @@ final class NativeKeysTest {
         "-P",
         "kafka.producer.linger.ms=5");
 
-    assertThat(shell.errors()).contains("parity", "producer.linger.ms=5");
+    assertThat(shell.errors()).contains("parity", "linger (isr 0ms, kafka 5ms");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"socket.request.max.bytes=104857600", "log.cleaner.threads=2"})
+  void shouldCompareABrokersUsualKeysAsEqual(String property) {
+    String plan = shell.run(ExitCode.FINE, "plan", "-Pbackend=raft,kafka", "-P" + property);
+
+    assertThat(plan + shell.errors()).doesNotContain("DEGRADED");
+  }
+
+  @Test
+  void shouldListEveryKeyThatMustGoAtOnce() {
+    shell.run(
+        ExitCode.CONFIGURATION,
+        "plan",
+        "-Pbackend=kafka",
+        "-Pprocess.roles=broker,controller",
+        "-Pnode.id=1",
+        "-Plog.cleanup.policy=compact",
+        "-Pnum.io.threads=many");
+
+    assertThat(shell.errors())
+        .contains(
+            "process.roles (command line)",
+            "node.id (command line)",
+            "log.cleanup.policy (command line)",
+            "num.io.threads (command line)");
+  }
+
+  @Test
+  void shouldBlameTheKeyThatKafkaRefusesBesideAnother() {
+    shell.run(
+        ExitCode.CONFIGURATION,
+        "plan",
+        "-Pbackend=kafka",
+        "-Pnum.io.threads=4",
+        "-Pqueued.max.request.bytes=50MiB");
+
+    assertThat(shell.errors())
+        .contains("queued.max.request.bytes (command line)", "socket.request.max.bytes")
+        .doesNotContain("num.io.threads");
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.run;
 
+import java.util.stream.Stream;
 import io.rvi.api.Flush;
 import io.rvi.bench.bundle.Deviations;
 import io.rvi.bench.config.Assignment;
@@ -313,7 +314,8 @@ public final class RunConfigReader {
         for (Map<String, String> texts : layers.sweepOf(name)) {
           checkClusters(config, backend, Settings.resolve(backend.settings(), texts), hasCell);
         }
-      } catch (SettingException e) {
+      } catch (SettingException first) {
+        for (SettingException e : Stream.concat(Stream.of(first), first.others().stream()).toList()) {
         String own = name + "." + e.key();
         boolean shared = layers.origin(e.key()).isUsers() && !layers.origin(own).isUsers();
         boolean ofRun = e.key().equals(RunKeys.RECORD_BYTES.key());
@@ -321,6 +323,7 @@ public final class RunConfigReader {
         String cause =
             layers.origin(key).isUsers() ? "" : cause(layers, config, backend, e.key(), hasCell);
         problems.add(cause + layers.at(key) + e.complaint());
+ }
       }
     }
     problems.throwIfAny();

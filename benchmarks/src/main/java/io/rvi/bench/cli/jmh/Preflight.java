@@ -241,6 +241,7 @@ final class Preflight {
         }
       } catch (SettingException e) {
         impossible(e.key() + ": " + e.complaint());
+        e.others().forEach(other -> impossible(other.key() + ": " + other.complaint()));
       }
     }
   }

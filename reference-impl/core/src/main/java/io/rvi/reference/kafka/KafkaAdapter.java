@@ -1,5 +1,6 @@
 package io.rvi.reference.kafka;
 
+import java.util.Optional;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.LogClient;
 import io.rvi.api.RequestFailedException;
@@ -29,6 +30,14 @@ public interface KafkaAdapter {
    * @throws io.rvi.spi.SettingException if Kafka would ignore the key or reject the value
    */
   void check(String key, String value);
+
+  /**
+   * Returns why Kafka's servers would refuse a configuration whose keys are each valid. The
+   * configuration has no ids or addresses. An adapter need not implement it.
+   */
+  default Optional<String> objection(Map<String, String> server) {
+    return Optional.empty();
+  }
 
   /**
    * Whether a key is in one of Kafka's lists. The keys of servers and topics have no prefix, and

@@ -106,10 +106,10 @@ public final class KafkaBackend implements ServerBackend, Attachable, ProductPar
    */
   @Override
   public Map<String, String> derivedSettings(Settings settings, int nodes) {
-    var unused = KafkaSettings.server(settings);
-    unused = KafkaSettings.producer(settings);
     try {
       checkNativeKeys(settings);
+      var unused = KafkaSettings.producer(settings);
+      checkServers(settings);
     } catch (StartException e) {
       String key = NativeKeys.changes(settings).keySet().iterator().next();
       throw new SettingException(key, "cannot be checked: " + e.getMessage());
@@ -236,15 +236,58 @@ public final class KafkaBackend implements ServerBackend, Attachable, ProductPar
     return new StartException(StartException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
   }
 
+  /** Checks each native key by itself, and reports all faults together. */
   private static void checkNativeKeys(Settings settings) throws StartException {
-    for (Map.Entry<String, String> entry : NativeKeys.changes(settings).entrySet()) {
-      var unused =
-          withAdapter(
-              adapter -> {
-                adapter.check(entry.getKey(), entry.getValue());
-                return true;
-              });
+    Map<String, String> changes = NativeKeys.unlikeRvis(settings);
+    List<SettingException> faults = new ArrayList<>(NativeKeys.refusals(changes));
+    faults.forEach(fault -> changes.remove(fault.key()));
+    for (Map.Entry<String, String> entry : changes.entrySet()) {
+      try {
+        var unused =
+            withAdapter(
+                adapter -> {
+                  adapter.check(entry.getKey(), entry.getValue());
+                  return true;
+                });
+      } catch (SettingException fault) {
+        faults.add(fault);
+      } catch (StartException notInstalled) {
+        SettingException.throwIfAny(faults);
+        throw notInstalled;
+      }
     }
+    SettingException.throwIfAny(faults);
+  }
+
+  /**
+   * Lets Kafka judge the servers' keys together. Its complaint names keys only in prose, so the
+   * fault goes to the first of the user's keys without which Kafka would not make that complaint.
+   */
+  private static void checkServers(Settings settings) throws StartException {
+    List<String> keys =
+        NativeKeys.changes(settings).keySet().stream()
+            .filter(key -> !KafkaSettings.isProducerKey(key))
+            .toList();
+    Optional<String> objection = keys.isEmpty() ? Optional.empty() : objection(settings);
+    if (objection.isEmpty()) {
+      return;
+    }
+    String culprit = keys.get(0);
+    for (String key : keys) {
+      Map<String, String> rest = settings.given();
+      rest.remove(key);
+      if (!objection(Settings.resolve(KafkaSettings.ALL, rest)).equals(objection)) {
+        culprit = key;
+        break;
+      }
+    }
+    throw new SettingException(
+        culprit, "Kafka would not start: " + objection.get() + "; change or remove the key");
+  }
+
+  private static Optional<String> objection(Settings settings) throws StartException {
+    Map<String, String> server = KafkaSettings.server(settings);
+    return withAdapter(adapter -> adapter.objection(server));
   }
 
   /**

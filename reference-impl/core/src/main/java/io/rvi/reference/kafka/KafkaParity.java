@@ -21,22 +21,11 @@ final class KafkaParity {
           + " reads are plain fetch requests. Unlike Kafka's defaults: session, heartbeat,"
           + " lag and fetch wait scaled to failureDetection, a producer request timeout of 5/3 of it"
           + " but at least 1 s (a paused leader stops writes for that long), size limits from"
-          + " rvi's settings, a 10 ms fetch backoff, no controller linger, a 2 MiB compaction"
-          + " buffer, no automatic topic creation, and a producer that never blocks";
+          + " rvi's settings, a 10 ms fetch backoff, no controller linger, 2 MiB for each"
+          + " compaction thread, no automatic topic creation, and a producer that never blocks";
 
-  /** Maps each parity item to a pattern that matches the Kafka keys that override the item. */
-  private static final Map<ParityItem, String> CHANGED_BY =
-      Map.of(
-          ParityItem.LINGER, "producer\\.linger\\.ms",
-          ParityItem.BATCH_BYTES, "producer\\.batch\\.size",
-          ParityItem.IN_FLIGHT, "producer\\.max\\.in\\.flight\\..*",
-          ParityItem.PENDING_BYTES, "producer\\.buffer\\.memory",
-          ParityItem.RECORD_BYTES_MAX,
-              "(message\\.max|socket\\.request\\.max)\\.bytes|producer\\.max\\.request\\.size",
-          ParityItem.REQUEST_DEADLINE, "producer\\.delivery\\.timeout\\.ms",
-          ParityItem.RETRIES, "producer\\.retries",
-          ParityItem.RETRY_PAUSE, "producer\\.((retry|reconnect)\\.backoff|request\\.timeout)\\..*",
-          ParityItem.LEADER_BALANCE, "(auto\\.leader\\.rebalance|leader\\.imbalance)\\..*");
+  /** The default of Kafka's leader.imbalance.check.interval.seconds. */
+  private static final long BALANCE_SECONDS = 300;
 
   private static final String SEGMENT_KEYS =
       "log\\.(roll\\..*|(segment|index\\.size\\.max)\\.bytes)";
@@ -50,29 +39,62 @@ final class KafkaParity {
           ParityItem.UNAWAITED_FSYNC,
           "left to the system until a segment is full" + overrides(settings, SEGMENT_KEYS));
     }
-    if (!settings.get(CommonSettings.LINGER).isZero()) {
-      long ms = settings.get(CommonSettings.LINGER).toMillis();
-      stated.put(ParityItem.LINGER, ms + "ms, also when idle");
-    }
+    stateProducer(settings, stated);
     stated.put(ParityItem.FAILURE_DETECTION, detection(settings));
     stated.put(ParityItem.COMPRESSION, compression(settings));
     stated.put(ParityItem.STALL_MAX, "no limit");
-    stated.put(ParityItem.RETRIES, "until request.deadline");
     stated.put(
         ParityItem.LEADER_PLACEMENT,
         "spread evenly over nodes at creation; rvi cannot spread them again after warm-up");
-    stated.put(ParityItem.LEADER_BALANCE, KafkaSettings.balanceSeconds(settings) * 1_000 + "ms");
-    stated.put(
-        ParityItem.RETRY_PAUSE,
-        "2 ms, doubling up to 100 ms; an attempt ends after "
-            + KafkaSettings.producer(settings).get("request.timeout.ms")
-            + " ms");
+    stated.put(ParityItem.LEADER_BALANCE, balanceSeconds(settings) * 1_000 + "ms");
     stated.put(ParityItem.ACK_POINT, "every replica of the in-sync set");
     stated.put(ParityItem.TRANSPORT, "Kafka's protocol over TCP");
     stated.put(ParityItem.IMPLEMENTATION, IMPLEMENTATION + overrides(settings, ".*"));
-    CHANGED_BY.forEach(
-        (item, keys) -> stated.merge(item, overrides(settings, keys), String::concat));
     return stated;
+  }
+
+  /**
+   * States the values in effect, whichever key gave them. A native size limit can cap a batch, but
+   * leaves record.bytes.max alone, because {@link NativeKeys#checkRecordSize} refuses a load whose
+   * records would reach it.
+   */
+  private static void stateProducer(Settings settings, Map<ParityItem, String> stated) {
+    Map<String, String> producer = KafkaSettings.producer(settings);
+    long lingerMs = KafkaSettings.number(producer, "linger.ms");
+    stated.put(ParityItem.LINGER, lingerMs == 0 ? "0ms" : lingerMs + "ms, also when idle");
+    long batch = KafkaSettings.number(producer, "batch.size");
+    stated.put(ParityItem.BATCH_BYTES, Math.min(batch, NativeKeys.batchLimit(settings)) + "B");
+    stated.put(
+        ParityItem.IN_FLIGHT, Long.toString(KafkaSettings.number(producer, KafkaSettings.IN_FLIGHT)));
+    long buffer = KafkaSettings.number(producer, "buffer.memory");
+    stated.put(
+        ParityItem.PENDING_BYTES, Math.min(buffer, settings.get(CommonSettings.PENDING_BYTES)) + "B");
+    long deliveryMs = KafkaSettings.number(producer, "delivery.timeout.ms");
+    if (deliveryMs != settings.get(CommonSettings.REQUEST_DEADLINE).toMillis()) {
+      stated.put(ParityItem.REQUEST_DEADLINE, deliveryMs + "ms");
+    }
+    long pauseMaxMs = KafkaSettings.number(producer, "retry.backoff.max.ms");
+    long pauseMs = Math.min(pauseMaxMs, KafkaSettings.number(producer, "retry.backoff.ms"));
+    long retries =
+        producer.containsKey("retries")
+            ? KafkaSettings.number(producer, "retries")
+            : Integer.MAX_VALUE;
+    // Kafka's jitter shortens a pause by at most a fifth.
+    boolean canRunOut = retries < Integer.MAX_VALUE && 0.8 * retries * pauseMs < deliveryMs;
+    stated.put(
+        ParityItem.RETRIES, canRunOut ? "at most " + retries + " times" : "until request.deadline");
+    stated.put(
+        ParityItem.RETRY_PAUSE,
+        "%s ms, doubling up to %s ms; an attempt ends after %s ms"
+            .formatted(pauseMs, pauseMaxMs, KafkaSettings.number(producer, "request.timeout.ms")));
+  }
+
+  private static long balanceSeconds(Settings settings) {
+    Map<String, String> server = KafkaSettings.server(settings);
+    return Boolean.parseBoolean(server.getOrDefault("auto.leader.rebalance.enable", "true").trim())
+        ? NativeKeys.amount(server, "leader.imbalance.check.interval.seconds")
+            .orElse(BALANCE_SECONDS)
+        : 0;
   }
 
   static Duration meanDetection(Settings settings) {

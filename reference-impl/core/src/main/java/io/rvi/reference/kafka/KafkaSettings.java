@@ -20,7 +20,8 @@ public final class KafkaSettings {
   /** The prefix of a consumer's native keys, which are recognized only to be refused. */
   public static final String CONSUMER = "consumer.";
 
-  static final Setting<Integer> MIN_INSYNC_REPLICAS =
+  /** {@code min.insync.replicas}. */
+  public static final Setting<Integer> MIN_INSYNC_REPLICAS =
       new Setting<>(
           "min.insync.replicas",
           SettingType.INT,
@@ -62,6 +63,9 @@ public final class KafkaSettings {
               List.of(Setting.passThrough("Any other key of Kafka's servers or producer.")))
           .<Setting<?>>flatMap(List::stream)
           .toList();
+
+  /** The producer's counterpart of inFlight. */
+  static final String IN_FLIGHT = "max.in.flight.requests.per.connection";
 
   /** An upper bound on the header bytes of a batch with one record. */
   private static final int FRAMING_BYTES = 1 << 10;
@@ -149,7 +153,7 @@ public final class KafkaSettings {
   }
 
   /** The leader imbalance check interval, rounded up to whole seconds. 0 disables the check. */
-  static long balanceSeconds(Settings settings) {
+  private static long balanceSeconds(Settings settings) {
     return (settings.get(CommonSettings.LEADER_BALANCE).toMillis() + 999) / 1_000;
   }
 
@@ -182,8 +186,10 @@ public final class KafkaSettings {
     // would dominate the failover time.
     config.put("replica.fetch.backoff.ms", 10);
     config.put("controller.quorum.append.linger.ms", 0);
-    // The default takes 128 MiB of the heap for compaction, which no topic here uses.
-    config.put("log.cleaner.dedupe.buffer.size", 2 << 20);
+    // The default takes 128 MiB of the heap for compaction, which no topic here uses. Kafka
+    // requires more than 1 MiB for each cleaner thread.
+    long cleaners = NativeKeys.amount(nativeKeys(settings), "log.cleaner.threads").orElse(1);
+    config.put("log.cleaner.dedupe.buffer.size", Math.max(1, cleaners) * (2 << 20));
     return config;
   }
 
@@ -237,7 +243,7 @@ public final class KafkaSettings {
     config.put("enable.idempotence", true);
     config.put("linger.ms", linger);
     config.put("batch.size", settings.get(CommonSettings.BATCH_BYTES));
-    config.put("max.in.flight.requests.per.connection", settings.get(CommonSettings.IN_FLIGHT));
+    config.put(IN_FLIGHT, settings.get(CommonSettings.IN_FLIGHT));
     config.put("max.request.size", batchBytesMax(settings));
     config.put("buffer.memory", BUFFER_MEMORY);
     config.put("delivery.timeout.ms", deadline);
@@ -274,10 +280,9 @@ public final class KafkaSettings {
       throw new SettingException(
           PRODUCER + "retries", "Kafka's idempotent producer needs at least 1");
     }
-    String inFlight = "max.in.flight.requests.per.connection";
-    if (number(producer, inFlight) > IDEMPOTENT_IN_FLIGHT_MAX) {
+    if (number(producer, IN_FLIGHT) > IDEMPOTENT_IN_FLIGHT_MAX) {
       throw new SettingException(
-          PRODUCER + inFlight, "Kafka's idempotent producer allows at most 5");
+          PRODUCER + IN_FLIGHT, "Kafka's idempotent producer allows at most 5");
     }
     long delivery = number(producer, "delivery.timeout.ms");
     long linger = number(producer, "linger.ms");
@@ -298,7 +303,7 @@ public final class KafkaSettings {
     }
   }
 
-  private static long number(Map<String, String> producer, String key) {
+  static long number(Map<String, String> producer, String key) {
     String text = producer.getOrDefault(key, "");
     try {
       return Long.parseLong(text.trim());

@@ -1,5 +1,7 @@
 package io.rvi.reference.kafka;
 
+import java.util.OptionalLong;
+import java.util.ArrayList;
 import io.rvi.api.Flush;
 import io.rvi.common.RetentionLimits;
 import io.rvi.spi.CommonSettings;
@@ -120,24 +122,51 @@ final class NativeKeys {
    * Returns the user's native keys that change something, omitting those that are set to the value
    * already in effect.
    *
-   * @throws SettingException if a changed key is reserved
+   * @throws SettingException if a changed key is reserved; it lists all such keys
    */
   static Map<String, String> changes(Settings settings) {
     Map<String, String> changes = unlikeRvis(settings);
+    SettingException.throwIfAny(refusals(changes));
+    return changes;
+  }
+
+  /** Returns an error for each of these keys that the user must not change. */
+  static List<SettingException> refusals(Map<String, String> changes) {
+    List<SettingException> refusals = new ArrayList<>();
     for (String key : changes.keySet()) {
       RESERVED.forEach(
           (pattern, reason) -> {
             if (key.matches(pattern)) {
-              throw new SettingException(key, reason);
+              refusals.add(new SettingException(key, reason));
             }
           });
     }
     if (changes.getOrDefault(CLEANUP_POLICY, "").contains("compact")) {
-      throw new SettingException(
-          CLEANUP_POLICY,
-          "a compacted topic refuses records without a key, and rvi's have none; remove the key");
+      refusals.add(
+          new SettingException(
+              CLEANUP_POLICY,
+              "a compacted topic refuses records without a key, and rvi's have none; remove the key"));
     }
-    return changes;
+    return refusals;
+  }
+
+  /** Returns a key's value if it is a whole number. Kafka itself judges any other text. */
+  static OptionalLong amount(Map<String, String> config, String key) {
+    String text = config.getOrDefault(key, "").trim();
+    return text.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
+  }
+
+  /** The size of the largest batch that the user's native size limits let through. */
+  static long batchLimit(Settings settings) {
+    Map<String, String> given = KafkaSettings.nativeKeys(settings);
+    return SIZE_LIMITS.stream()
+        .mapToLong(key -> amount(given, key).orElse(Long.MAX_VALUE) - overheadOfBatch(key))
+        .min()
+        .orElseThrow();
+  }
+
+  private static long overheadOfBatch(String sizeLimit) {
+    return sizeLimit.startsWith("socket.") ? REQUEST_OVERHEAD_BYTES : 0;
   }
 
   /** Like {@link #changes}, but includes reserved keys. */
@@ -222,12 +251,9 @@ final class NativeKeys {
   static void checkRecordSize(Settings settings, int recordBytes) {
     Map<String, String> given = KafkaSettings.nativeKeys(settings);
     for (String key : SIZE_LIMITS) {
-      String limit = given.getOrDefault(key, "").trim();
-      long needed =
-          recordBytes
-              + RECORD_OVERHEAD_BYTES
-              + (key.startsWith("socket.") ? REQUEST_OVERHEAD_BYTES : 0L);
-      if (limit.matches("\\d{1,18}") && Long.parseLong(limit) < needed) {
+      long limit = amount(given, key).orElse(Long.MAX_VALUE);
+      long needed = recordBytes + RECORD_OVERHEAD_BYTES + overheadOfBatch(key);
+      if (limit < needed) {
         throw new SettingException(
             key,
             "no record fits in %s bytes; raise it to at least %s, or lower recordBytes"
@@ -236,11 +262,8 @@ final class NativeKeys {
     }
     Map<String, String> all = new HashMap<>(KafkaSettings.derived(settings));
     all.putAll(given);
-    String buffer = all.getOrDefault("producer.buffer.memory", "").trim();
-    String batch = all.getOrDefault("producer.batch.size", "").trim();
-    if (buffer.matches("\\d{1,18}")
-        && batch.matches("\\d{1,18}")
-        && Long.parseLong(buffer) < Long.parseLong(batch)) {
+    long batch = amount(all, "producer.batch.size").orElse(0);
+    if (amount(all, "producer.buffer.memory").orElse(Long.MAX_VALUE) < batch) {
       throw new SettingException(
           "producer.buffer.memory",
           "no batch of " + batch + " bytes fits in it; raise it, or lower batchBytes");

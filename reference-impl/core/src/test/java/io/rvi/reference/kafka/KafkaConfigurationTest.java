@@ -1,5 +1,6 @@
 package io.rvi.reference.kafka;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -74,7 +75,48 @@ final class KafkaConfigurationTest {
         .containsEntry("producer.id.expiration.ms", "9")
         .doesNotContainKey("producer.linger.ms");
     assertThat(KafkaParity.effective(given))
-        .containsEntry(ParityItem.LINGER, "0ms; overridden by producer.linger.ms=5");
+        .containsEntry(ParityItem.LINGER, "5ms, also when idle");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "socket.request.max.bytes, 104857600",
+    "message.max.bytes, 1048588",
+    "producer.max.request.size, 1048576",
+    "producer.buffer.memory, 134217728",
+    "producer.retries, 1000000",
+    "leader.imbalance.check.interval.seconds, 300"
+  })
+  void shouldStateNoDifferenceForAKeyThatMakesNone(String key, String value) {
+    Map<ParityItem, String> plain = KafkaParity.effective(settings(Map.of()));
+    plain.remove(ParityItem.IMPLEMENTATION);
+
+    assertThat(KafkaParity.effective(settings(Map.of(key, value)))).containsAllEntriesOf(plain);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "producer.batch.size, 16384, batchBytes, 16KiB",
+    "message.max.bytes, 16384, batchBytes, 16KiB",
+    "producer.buffer.memory, 33554432, pendingBytes, 32MiB",
+    "producer.delivery.timeout.ms, 120000, request.deadline, 2min",
+    "producer.max.in.flight.requests.per.connection, 2, inFlight, 2",
+    "auto.leader.rebalance.enable, false, leader.imbalance.check.interval, 0ms",
+    "leader.imbalance.check.interval.seconds, 7, leader.imbalance.check.interval, 7s"
+  })
+  void shouldStateANativeValueAsOtherBackendsStateTheirs(
+      String key, String value, String common, String same) {
+    ParityItem item =
+        Stream.of(ParityItem.values()).filter(one -> one.key().equals(common)).findAny().orElseThrow();
+
+    assertThat(KafkaParity.effective(settings(Map.of(key, value))))
+        .containsEntry(item, ParityItem.ofCommon(settings(Map.of(common, same))).get(item));
+  }
+
+  @Test
+  void shouldStateRetriesThatCanRunOut() {
+    assertThat(KafkaParity.effective(settings(Map.of("producer.retries", "3"))))
+        .containsEntry(ParityItem.RETRIES, "at most 3 times");
   }
 
   @ParameterizedTest

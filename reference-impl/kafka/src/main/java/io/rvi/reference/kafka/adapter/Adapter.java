@@ -1,5 +1,8 @@
 package io.rvi.reference.kafka.adapter;
 
+import kafka.server.KafkaConfig;
+import java.util.Properties;
+import java.util.Optional;
 import io.rvi.api.LogClient;
 import io.rvi.reference.kafka.KafkaAdapter;
 import io.rvi.reference.kafka.KafkaSettings;
@@ -89,6 +92,24 @@ public final class Adapter implements KafkaAdapter {
       }
     } catch (ConfigException e) {
       throw new SettingException(key, String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public Optional<String> objection(Map<String, String> server) {
+    Properties config = new Properties();
+    config.putAll(server);
+    // A server in both roles meets the checks of both. Validation opens no address.
+    config.put("process.roles", "broker,controller");
+    config.put("node.id", "1");
+    config.put("listeners", "PLAINTEXT://localhost:1,CONTROLLER://localhost:2");
+    config.put("controller.listener.names", "CONTROLLER");
+    config.put("controller.quorum.voters", "1@localhost:2");
+    try {
+      var unused = KafkaConfig.fromProps(config, false);
+      return Optional.empty();
+    } catch (ConfigException | IllegalArgumentException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 

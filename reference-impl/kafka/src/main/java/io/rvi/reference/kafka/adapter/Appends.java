@@ -1,5 +1,8 @@
 package io.rvi.reference.kafka.adapter;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.rvi.reference.kafka.KafkaSettings;
+import io.rvi.api.TopicDescription;
 import io.rvi.api.Appended;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.LogException;
@@ -46,6 +49,7 @@ final class Appends implements AutoCloseable {
   private final Operations operations;
   private final int recordBytesMax;
   private final int pendingBytesMax;
+  private final int minInSync;
   private final long deadlineNs;
   private final AtomicLong pendingBytes = new AtomicLong();
 
@@ -64,6 +68,7 @@ final class Appends implements AutoCloseable {
     this.operations = operations;
     this.recordBytesMax = spec.settings().get(CommonSettings.RECORD_BYTES_MAX);
     this.pendingBytesMax = spec.settings().get(CommonSettings.PENDING_BYTES);
+    this.minInSync = spec.settings().get(KafkaSettings.MIN_INSYNC_REPLICAS);
     this.deadlineNs = spec.settings().get(CommonSettings.REQUEST_DEADLINE).toNanos();
   }
 
@@ -88,6 +93,25 @@ final class Appends implements AutoCloseable {
     return wasAccepted
         ? new UnknownOutcomeException(code, message, failure)
         : new NotCommittedException(code, message, failure);
+  }
+
+  /**
+   * Names the cause of an accepted record's timeout, if the partition had a leader but too few
+   * replicas in sync. The producer retries that refusal until its deadline, and then reports only
+   * the timeout. The outcome stays unknown, because an earlier attempt may have stored the record.
+   */
+  static LogException explained(
+      LogException timeout, TopicDescription.Partition seen, int minInSync) {
+    int inSync = seen.inSync().size();
+    return seen.leader().isPresent() && inSync < Math.min(minInSync, seen.replicas().size())
+        ? new UnknownOutcomeException(
+            ErrorCode.NOT_ENOUGH_REPLICAS,
+            "no acknowledgement within request.deadline: the in-sync set has size %s, and"
+                    .formatted(inSync)
+                + " min.insync.replicas is "
+                + minInSync,
+            timeout)
+        : timeout;
   }
 
   private static ErrorCode code(Exception failure) {
@@ -120,6 +144,7 @@ final class Appends implements AutoCloseable {
   final class Lane {
     private final String topic;
     private final Integer partition;
+    private final AtomicBoolean isDescribing = new AtomicBoolean();
 
     // Guarded by this. Holds copied payloads until the producer has the partition's metadata.
     private final Queue<Waiting> waiting = new ArrayDeque<>();
@@ -156,6 +181,26 @@ final class Appends implements AutoCloseable {
 
     private CompletableFuture<Appended> refuse(ErrorCode code, String message) {
       return CompletableFuture.failedFuture(new NotCommittedException(code, message));
+    }
+
+    /**
+     * Explains an accepted record's timeout by a description that was made while the record waited.
+     * The failure must not wait for a new description, so that only serves the later appends.
+     */
+    private LogException explain(LogException failure) {
+      if (failure.code() != ErrorCode.DEADLINE_EXCEEDED || minInSync == 1) {
+        return failure;
+      }
+      if (isDescribing.compareAndSet(false, true)) {
+        var unused =
+            operations
+                .start("describing topic " + topic, () -> topics.describe(topic))
+                .whenComplete((described, error) -> isDescribing.set(false));
+      }
+      return topics
+          .seenSince(topic, partition, System.nanoTime() - deadlineNs)
+          .map(seen -> explained(failure, seen, minInSync))
+          .orElse(failure);
     }
 
     private synchronized void enqueue(Pending append, byte[] payload) {
@@ -291,7 +336,7 @@ final class Appends implements AutoCloseable {
         if (!wasAccepted && code(failure) == ErrorCode.DEADLINE_EXCEEDED) {
           lackedMetadata = true;
         } else {
-          fail(outcome(failure, wasAccepted, closed));
+          fail(lane.explain(outcome(failure, wasAccepted, closed)));
         }
       } else if (metadata.hasOffset()) {
         pendingBytes.addAndGet(-bytes);
@@ -311,8 +356,8 @@ final class Appends implements AutoCloseable {
     void expire() {
       if (!isDone()) {
         completeExceptionally(
-            new UnknownOutcomeException(
-                ErrorCode.DEADLINE_EXCEEDED, "no acknowledgement within request.deadline"));
+            lane.explain(new UnknownOutcomeException(
+                ErrorCode.DEADLINE_EXCEEDED, "no acknowledgement within request.deadline")));
       }
     }
   }

@@ -45,10 +45,13 @@ final class Topics implements AutoCloseable {
   private final ExecutorService probes;
   private final long patienceMs;
   private final AtomicInteger turn = new AtomicInteger();
-  private final Map<String, TopicDescription> latest = new ConcurrentHashMap<>();
+  private final Map<String, Described> latest = new ConcurrentHashMap<>();
 
   /** The latest probe of each unresponsive broker. Descriptions do not wait for these brokers. */
   private final Map<NodeId, CompletableFuture<Report>> silent = new ConcurrentHashMap<>();
+
+  /** A description, and the {@link System#nanoTime} at which it was made. */
+  private record Described(TopicDescription topic, long atNs) {}
 
   /** What one broker knows of a topic, by partition. */
   private record Report(
@@ -157,8 +160,8 @@ final class Topics implements AutoCloseable {
   /** A partition as it was last described, or as it is now if {@code refresh} is set. */
   TopicDescription.Partition partition(String topic, int partition, boolean refresh)
       throws IOException, InterruptedException {
-    TopicDescription known = refresh ? null : latest.get(topic);
-    List<TopicDescription.Partition> all = (known == null ? describe(topic) : known).partitions();
+    Described known = refresh ? null : latest.get(topic);
+    List<TopicDescription.Partition> all = (known == null ? describe(topic) : known.topic()).partitions();
     if (partition < 0 || partition >= all.size()) {
       throw new RequestFailedException(
           ErrorCode.UNKNOWN_PARTITION,
@@ -267,7 +270,7 @@ final class Topics implements AutoCloseable {
     TopicDescription description =
         new TopicDescription(
             topic, IntStream.range(0, partitions).mapToObj(i -> merge(i, reports)).toList());
-    latest.put(topic, description);
+    latest.put(topic, new Described(description, System.nanoTime()));
     return description;
   }
 
@@ -311,8 +314,15 @@ final class Topics implements AutoCloseable {
 
   /** The epoch in a partition's last description; 0 if there is none. */
   long epoch(String topic, int partition) {
-    TopicDescription known = latest.get(topic);
-    return known == null ? 0 : known.partitions().get(partition).epoch();
+    Described known = latest.get(topic);
+    return known == null ? 0 : known.topic().partitions().get(partition).epoch();
+  }
+
+  /** A partition as it was last described, unless that was before {@code sinceNs}. Never blocks. */
+  Optional<TopicDescription.Partition> seenSince(String topic, int partition, long sinceNs) {
+    return Optional.ofNullable(latest.get(topic))
+        .filter(known -> known.atNs() - sinceNs >= 0)
+        .map(known -> known.topic().partitions().get(partition));
   }
 
   @Override

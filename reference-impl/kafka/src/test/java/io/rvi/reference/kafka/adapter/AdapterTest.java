@@ -1,5 +1,10 @@
 package io.rvi.reference.kafka.adapter;
 
+import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.Optional;
+import java.util.List;
+import io.rvi.api.TopicDescription;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -62,6 +67,28 @@ final class AdapterTest {
   })
   void shouldTranslateErrors(Errors error, ErrorCode code) {
     assertThat(Appends.outcome(error.exception(), true, false).code()).isEqualTo(code);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, 3, 1, NOT_ENOUGH_REPLICAS",
+    "true, 3, 2, DEADLINE_EXCEEDED",
+    "false, 3, 1, DEADLINE_EXCEEDED",
+    "true, 1, 1, DEADLINE_EXCEEDED"
+  })
+  void shouldNameTooFewReplicasAsTheCauseOfATimeout(
+      boolean hasLeader, int replicas, int inSync, ErrorCode code) {
+    List<NodeId> nodes = IntStream.rangeClosed(1, replicas).mapToObj(NodeId::new).toList();
+    Optional<NodeId> leader = hasLeader ? Optional.of(nodes.get(0)) : Optional.empty();
+    var seen =
+        new TopicDescription.Partition(
+            0, leader, 0, nodes, Set.copyOf(nodes.subList(0, inSync)), 0, 0, List.of());
+    LogException timeout = Appends.outcome(Errors.REQUEST_TIMED_OUT.exception(), true, false);
+
+    LogException outcome = Appends.explained(timeout, seen, 2);
+
+    assertThat(outcome).isInstanceOf(UnknownOutcomeException.class);
+    assertThat(outcome.code()).isEqualTo(code);
   }
 
   @Test
