@@ -239,6 +239,24 @@ final class ReferencePlanTest {
     assertThat(BackendSupport.of("etcd").lacks(Topology.HOSTS)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "flush=group, seed=1, 1",
+    "'flush=none,group', seed=1, 5 (1 with fsync)",
+    "flush=group, inFlight=5, 5",
+    "flush=group, kafka.inFlight=5, 5"
+  })
+  void shouldStateKafkasOwnLimitOnRequestsWithoutBlockingTheRun(
+      String flush, String other, String stated) {
+    ParitySheet sheet = ParitySheet.of(config("backend=raft,kafka", flush, other), Lab.backends());
+
+    assertThat(sheet.differences()).isEmpty();
+    assertThat(sheet.rows())
+        .filteredOn(row -> row.key().equals("inFlight"))
+        .extracting(ParitySheet.Row::values)
+        .containsExactly(Map.of("raft", "5", "kafka", stated));
+  }
+
   @Test
   void shouldShowWhatAProductCannotMatchWithoutBlockingTheRun() {
     ParitySheet sheet = ParitySheet.of(config("backend=raft,etcd", "inFlight=3"), Lab.backends());

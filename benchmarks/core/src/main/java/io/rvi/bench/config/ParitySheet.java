@@ -241,18 +241,25 @@ public record ParitySheet(List<Row> rows) {
     // cluster size.
     List<Integer> all = EffectiveSettings.nodeCounts(config, backend);
     List<Integer> counts = all.stream().filter(nodes -> nodes > 1 || all.size() == 1).toList();
+    Map<Boolean, String> inFlightBySync = new HashMap<>();
     for (Flush flush : new BackendSupport(backend).among(config.grid().flushes())) {
       Settings settings = new BackendSupport(backend).withFlush(given, flush);
       for (int nodes : counts) {
-        backend
-            .effective(settings, nodes)
-            .forEach(
-                (item, text) ->
-                    texts.computeIfAbsent(item, any -> new LinkedHashSet<>()).add(text));
+        Map<ParityItem, String> items = backend.effective(settings, nodes);
+        items.forEach(
+            (item, text) -> texts.computeIfAbsent(item, any -> new LinkedHashSet<>()).add(text));
+        inFlightBySync.put(
+            flush != Flush.NONE, items.getOrDefault(ParityItem.IN_FLIGHT, NOT_STATED));
       }
     }
     Map<ParityItem, String> joined = new TreeMap<>();
     texts.forEach((item, values) -> joined.put(item, String.join(" or ", values)));
+    // Tables quote this limit beside latencies, so it must say which value belongs to which design.
+    if (Set.copyOf(inFlightBySync.values()).size() > 1) {
+      joined.put(
+          ParityItem.IN_FLIGHT,
+          inFlightBySync.get(false) + " (" + inFlightBySync.get(true) + " with fsync)");
+    }
     // Assume no compression if a backend does not report it, so that the backend still passes the
     // parity check.
     joined.putIfAbsent(ParityItem.COMPRESSION, "none");

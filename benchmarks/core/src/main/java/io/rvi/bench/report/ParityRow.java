@@ -117,7 +117,7 @@ public record ParityRow(
       return "no; set " + key + " to match " + (hasProducts ? "rvi's own backends" : "them");
     }
     if (isProductsLimit()) {
-      return "no; a product cannot match it";
+      return "no; a product has its own value";
     }
     return isInherent ? "no, by design" : "NO";
   }

@@ -279,7 +279,7 @@ record TableConditions(ReportData data, Summary summary) {
                         ofKafka(ParityItem.LINGER.key()).map(time -> "linger " + time).orElse(""),
                         ofKafka(ParityItem.IN_FLIGHT.key())
                             .filter(any -> !isSet(ParityItem.IN_FLIGHT))
-                            .map(limit -> limit + " requests in flight")
+                            .map(limit -> limit + (limit.equals("1") ? " request" : " requests") + " in flight")
                             .orElse(""),
                         ofKafka("collector").orElse("").contains("SerialGC")
                             ? "the serial collector"

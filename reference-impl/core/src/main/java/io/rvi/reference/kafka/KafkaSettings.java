@@ -243,7 +243,7 @@ public final class KafkaSettings {
     config.put("enable.idempotence", true);
     config.put("linger.ms", linger);
     config.put("batch.size", settings.get(CommonSettings.BATCH_BYTES));
-    config.put(IN_FLIGHT, settings.get(CommonSettings.IN_FLIGHT));
+    config.put(IN_FLIGHT, inFlight(settings));
     config.put("max.request.size", batchBytesMax(settings));
     config.put("buffer.memory", BUFFER_MEMORY);
     config.put("delivery.timeout.ms", deadline);
@@ -269,6 +269,18 @@ public final class KafkaSettings {
     // that fails next.
     config.put("metadata.recovery.strategy", "rebootstrap");
     return config;
+  }
+
+  /**
+   * A broker serves a connection's requests one at a time, and with fsync each takes a flush on the
+   * leader and then one on the followers. Further requests in flight would only queue, each for
+   * flushes of its own. With one, the records that arrive meanwhile share the next request.
+   */
+  private static int inFlight(Settings settings) {
+    boolean syncs = settings.get(CommonSettings.FLUSH) != Flush.NONE;
+    return syncs && !settings.isSet(CommonSettings.IN_FLIGHT)
+        ? 1
+        : settings.get(CommonSettings.IN_FLIGHT);
   }
 
   /**

@@ -113,6 +113,21 @@ final class KafkaConfigurationTest {
         .containsEntry(item, ParityItem.ofCommon(settings(Map.of(common, same))).get(item));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "none, batchBytes, 1KiB, 5",
+    "each, batchBytes, 1KiB, 1",
+    "each, inFlight, 5, 5",
+    "each, producer.max.in.flight.requests.per.connection, 5, 5"
+  })
+  void shouldSendOneRequestAtATimeWithFsyncUnlessTold(
+      String flush, String key, String value, String inFlight) {
+    Settings given = settings(Map.of("flush", flush, key, value));
+
+    assertThat(KafkaSettings.producer(given)).containsEntry(KafkaSettings.IN_FLIGHT, inFlight);
+    assertThat(KafkaParity.effective(given)).containsEntry(ParityItem.IN_FLIGHT, inFlight);
+  }
+
   @Test
   void shouldStateRetriesThatCanRunOut() {
     assertThat(KafkaParity.effective(settings(Map.of("producer.retries", "3"))))
