@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.render.Table;
 import static io.rvi.bench.report.TextTable.Align.LEFT;
 import static io.rvi.bench.report.TextTable.Align.RIGHT;
 
@@ -48,12 +49,12 @@ final class BeforeAndAfter {
     return lines.stream().map(Line::row).toList();
   }
 
-  /** Returns the table, in which each measure heads the rows of its designs, and its marks. */
+  /** Returns the table, in which each measure heads the rows of its designs. */
   List<String> text() {
     TextTable table = new TextTable(List.of(LEFT, RIGHT, RIGHT, LEFT));
     table.add(List.of("", "Before (A)", "After (B)", "B/A"));
     for (Line line : lines) {
-      table.add(List.of(design(line), first.text(line.before), after(line), ratio(line)));
+      table.add(List.of("  " + design(line), first.text(line.before), after(line), ratio(line)));
     }
     // A measure's name is long, so it has a line of its own and does not widen the columns.
     List<String> aligned = table.lines();
@@ -65,21 +66,35 @@ final class BeforeAndAfter {
       }
       text.add(aligned.get(i + 1));
     }
-    String marks =
+    return text;
+}
+
+/** Returns the table for a document, in which each measure is named in its first row. */
+Table table() {
+List<Table.Row> rows = new ArrayList<>();
+String previous = "";
+for (Line line : lines) {
+String measure = line.before.measure();
+rows.add(new Table.Row("", Stream.of(measure.equals(previous) ? "" : measure, design(line), first.text(line.before), after(line), ratio(line)).map(Table.Cell::of).toList()));
+previous = measure;
+}
+return new Table("", List.of(Table.Heading.text(""), Table.Heading.text("Design"), Table.Heading.number("Before (A)"), Table.Heading.number("After (B)"), Table.Heading.text("B/A")), rows);
+}
+
+/** Explains the table's asterisks, if it has any. */
+List<String> cautions() {
+String marks =
         lines.stream()
             .flatMap(line -> Stream.concat(first.marks(line.before), second.marks(line.after)))
             .distinct()
             .map(PlainWords::of)
             .collect(Collectors.joining("; "));
-    if (!marks.isEmpty()) {
-      text.add("* Use with caution: " + marks + ".");
-    }
-    return text;
+    return marks.isEmpty() ? List.of() : List.of("* Use with caution: " + marks + ".");
   }
 
   private static String design(Line line) {
     boolean isSame = line.before.figure().id().equals(line.after.figure().id());
-    return "  " + line.before.design() + (isSame ? "" : " against " + line.after.design());
+    return line.before.design() + (isSame ? "" : " against " + line.after.design());
   }
 
   /** The measure is named as in the first run, which may have had another load. */

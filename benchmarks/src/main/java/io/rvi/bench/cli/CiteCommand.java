@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.report.ReportData;
+import io.rvi.bench.report.Summary;
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleException;
 import io.rvi.bench.bundle.FigureFiles;
@@ -50,7 +52,10 @@ final class CiteCommand implements Callable<Integer> {
       description = "Print a citation, even of a run: text, bibtex, cff or csl (CSL-JSON).")
   private @Nullable String style;
 
-  @Option(names = "--json", description = "Print JSON, including the figure and its bundle.")
+  @Option(names = "--all", description = "Add the baseline, bytes, uncitable times and every replica count to the table.")
+private boolean isFull;
+
+@Option(names = "--json", description = "Print JSON, including the figure and its bundle.")
   private boolean json;
 
   private final Context context;
@@ -112,10 +117,12 @@ final class CiteCommand implements Callable<Integer> {
               .supersededBy()
               .map(key -> "**These figures are superseded by " + key + ".**\n\n")
               .orElse("");
-      return superseded
-          + new FirstScreen(Analyses.all(), StoredReport.summary(bundle)).quotation(source + ".")
-          + "\n";
-    }
+      ReportData data = StoredReport.summary(bundle);
+Summary summary = isFull ? Summary.of(data).ofEverySize() : Summary.of(data).asAsked();
+return superseded + new FirstScreen(Analyses.all(), data, summary).quotation(source + ".") + "\n"; }
+if (isFull) {
+throw new CliException(ExitCode.USAGE, "--all extends a run's table, but this prints a citation; leave out --all");
+}
     return figure == null
         ? citation.of(chosen)
         : citation.of(chosen, figure, StoredReport.meaning(found.bundle(), figure));

@@ -29,6 +29,7 @@ final class Cli {
   private static final String JMH = "jmh";
   private static final String PLAN = "plan";
   private static final String VERBOSE = "--verbose";
+private static final List<String> MAIN = List.of(JMH, "run", PLAN, "cite", "compare", "review");
 
   private final Context context;
   private final Map<String, BackendCommand> backendCommands = new TreeMap<>();
@@ -139,7 +140,7 @@ final class Cli {
       commands.keySet().retainAll(List.of(first));
     }
     commands.forEach((name, command) -> commandLine.addSubcommand(name, command.get()));
-    commandLine.addSubcommand(JMH, described("Run JMH benchmarks, with JMH's own options."));
+    commandLine.addSubcommand(JMH, described("Measure the failures survived and the latency, or run any JMH benchmark."));
     backendCommands
         .values()
         .forEach(
@@ -167,24 +168,25 @@ final class Cli {
 
   private static String commandGroups(CommandLine.Help help) {
     Map<String, CommandLine.Help> rest = new LinkedHashMap<>(help.subcommands());
-    return group(help, rest, "Main commands", List.of("run", JMH, "review", "cite"))
-        + group(help, rest, "Before a run", List.of(PLAN, "config", "doctor"))
-        + group(
-            help,
-            rest,
-            "Results",
-            List.of("show", "compare", "report", "export", "verify", "index"))
-        + group(help, rest, "Further questions", List.of("attach", "predict", "sensitivity"))
-        + group(help, rest, "Servers and tools", List.copyOf(rest.keySet()));
-  }
+if (rest.isEmpty()) {
+return "";
+}
+Map<String, CommandLine.Help> main = new LinkedHashMap<>();
+MAIN.stream().filter(rest::containsKey).forEach(name -> main.put(name, rest.remove(name)));
+return "%nCommands for a design review:%n%s".formatted(help.commandList(main))
++ "%nOther commands, which \"rvi help COMMAND\" explains:%n".formatted()
++ group(rest, "Setup", List.of("config", "doctor", "completion", "help"))
++ group(rest, "Results", List.of("show", "report", "export", "verify", "index"))
++ group(rest, "Further questions", List.of("attach", "predict", "sensitivity"))
++ group(rest, "Servers and tools", List.copyOf(rest.keySet()));
+}
 
-  /** Formats the named commands as one section of the help, and removes them from {@code rest}. */
-  private static String group(
-      CommandLine.Help help, Map<String, CommandLine.Help> rest, String title, List<String> names) {
-    Map<String, CommandLine.Help> group = new LinkedHashMap<>();
-    names.stream().filter(rest::containsKey).forEach(name -> group.put(name, rest.remove(name)));
-    return group.isEmpty() ? "" : "%n%s:%n%s".formatted(title, help.commandList(group));
-  }
+/** Names some commands on one line of the help, and removes them from {@code rest}. */
+private static String group(Map<String, CommandLine.Help> rest, String title, List<String> names) {
+List<String> present = names.stream().filter(rest::containsKey).toList();
+present.forEach(rest::remove);
+return "  %-19s%s%n".formatted(title + ":", String.join(", ", present));
+}
 
   /**
    * Creates a placeholder subcommand, whose only purpose is to appear in the help's list of

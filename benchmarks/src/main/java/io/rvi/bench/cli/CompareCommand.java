@@ -52,7 +52,10 @@ final class CompareCommand implements Callable<Integer> {
   @Option(names = "--all", description = "List every condition that differs and every figure.")
   private boolean all;
 
-  @Option(names = "--json", description = "Print JSON, always with every figure.")
+  @Option(names = "--style", paramLabel = "STYLE", description = "Print text, which is the default, or markdown.")
+private String style = "text";
+
+@Option(names = "--json", description = "Print JSON, always with every figure.")
   private boolean json;
 
   private final Context context;
@@ -64,8 +67,8 @@ final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
-    if (!json) {
-      options.warnOfStandIns(context.terminal()::print);
+    boolean isMarkdown = isMarkdown();
+if (!json) { options.warnOfStandIns(context.terminal()::print);
     }
     Compared compared = compare(usable(first), usable(second));
     Terminal terminal = context.terminal();
@@ -74,14 +77,26 @@ final class CompareCommand implements Callable<Integer> {
       if (compared.match() == Compared.Match.NONE) {
         terminal.say("note: " + ComparisonText.NOTHING_SHARED);
       }
-    } else {
-      ComparisonText text = new ComparisonText(compared);
+    } else if (isMarkdown) {
+terminal.out().print(new ComparisonText(compared).markdown(all) + "\n");
+} else { ComparisonText text = new ComparisonText(compared);
       (all ? text.all() : text.screen(terminal.columns())).forEach(terminal::print);
     }
     return ExitCode.FINE;
   }
 
-  private static Compared compare(ResolvedId a, ResolvedId b) throws BundleException {
+  private boolean isMarkdown() {
+boolean isMarkdown = style.equalsIgnoreCase("markdown");
+if (!isMarkdown && !style.equalsIgnoreCase("text")) {
+throw new CliException(ExitCode.USAGE, "--style must be text or markdown, not \"" + style + "\"");
+}
+if (isMarkdown && json) {
+throw new CliException(ExitCode.USAGE, "give either --style markdown or --json");
+}
+return isMarkdown;
+}
+
+private static Compared compare(ResolvedId a, ResolvedId b) throws BundleException {
     CitedFigure one = a.figure();
     CitedFigure other = b.figure();
     if (one == null && other == null) {

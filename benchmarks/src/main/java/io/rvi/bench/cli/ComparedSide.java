@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.report.Analyses;
+import io.rvi.bench.report.FirstScreen;
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleException;
 import io.rvi.bench.bundle.RunFiles;
@@ -55,10 +57,15 @@ final class ComparedSide {
 
   /** Returns the cells of the main table in its order. A baseline may stand in several columns. */
   Map<FigureId, SummaryEntry> mainTable() {
-    return entries(UnaryOperator.identity());
+    return entries(Summary::asAsked);
   }
 
-  /** Like {@link #mainTable}, but with the replica counts that the table leaves out. */
+  /** States the conditions as the bundle's own table does; empty if it has none. */
+String conditions() {
+return data == null ? "" : new FirstScreen(Analyses.all(), data).settings();
+}
+
+/** Like {@link #mainTable}, but with the rows and replica counts that the table leaves out. */
   Map<FigureId, SummaryEntry> everySize() {
     return entries(Summary::ofEverySize);
   }

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import java.io.File;
 import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleException;
@@ -59,13 +60,14 @@ final class FigureSearch {
     }
   }
 
-  private final List<String> typed;
+  private final List<String> directories;
+private final List<String> typed;
   private final List<Pattern> words;
 
   /** Creates a search. Each search word must match the beginning of a word, ignoring case. */
   FigureSearch(List<String> arguments) {
-    this.typed =
-        arguments.stream()
+    this.directories = arguments.stream().filter(FigureSearch::isBundleDirectory).toList();
+this.typed = arguments.stream().filter(argument -> !directories.contains(argument))
             .flatMap(argument -> Stream.of(argument.split("\\s+", -1)))
             .filter(word -> !word.isEmpty())
             .toList();
@@ -75,18 +77,27 @@ final class FigureSearch {
             .toList();
   }
 
+private static boolean isBundleDirectory(String argument) {
+return new File(argument, "manifest.json").isFile();
+}
+
   /**
    * Searches the current bundles, and each superseded one that a search word names. If nothing in
    * them matches, searches the other superseded bundles. If several bundles share a name, the name
    * stands for the one that it resolves to, and another current one is searched only if a word is
    * its id or {@code rvi:<hex>} key. The word {@code latest} selects only the bundle of that name
-   * instead. Figures of single trials are left out.
+   * instead, and a directory only the bundle in it. Figures of single trials are left out.
    */
   List<Match> in(BundleOptions options) throws BundleException, NoSuchBundleException {
     List<Match> matches = new ArrayList<>();
-    if (words.isEmpty()) {
-      return matches;
-    }
+    if (!directories.isEmpty()) {
+for (String directory : directories) {
+Bundle bundle = options.findIntact(directory);
+addMatches(bundle, options.catalog().describe(bundle.directory()).name(), matches);
+}
+return matches.stream().sorted(BEST_FIRST).toList();
+}
+if (words.isEmpty()) { return matches; }
     if (typed.contains(Catalog.LATEST)) {
       addMatches(options.findIntact(Catalog.LATEST), Catalog.LATEST, matches);
       return matches.stream().sorted(BEST_FIRST).toList();

@@ -245,7 +245,7 @@ final class ShowCommand implements Callable<Integer> {
   private List<Block> blocks(ReportData data) {
     Summary summary = Summary.of(data);
     FirstScreen first =
-        new FirstScreen(Analyses.all(), data, all ? summary.ofEverything() : summary);
+        new FirstScreen(Analyses.all(), data, all ? summary.ofEverything() : summary.asAsked());
     List<Block> blocks = new ArrayList<>(List.of(new Paragraph("")));
     blocks.addAll(first.terminal());
     blocks.addAll(first.status());
@@ -255,7 +255,7 @@ final class ShowCommand implements Callable<Integer> {
     } else {
       String reasons =
           data.meanings().problems().isEmpty() ? "" : ", and for all of the run's problems";
-      blocks.add(new Paragraph("Add --all for every replica count and table" + reasons + "."));
+      blocks.add(new Paragraph("Add --all for every row and table" + reasons + "."));
     }
     return blocks;
   }

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.lab.Lab;
@@ -38,10 +39,12 @@ final class HelpTest {
 
   @Test
   void shouldListEveryCommandOnceAndTheMainOnesFirst() {
-    assertThat(Typed.rvi("--help").out().lines().filter(line -> line.matches("  [a-z].*")))
-        .extracting(line -> line.strip().split(" ", 2)[0])
-        .startsWith("run", "jmh", "review", "cite")
-        .containsExactlyInAnyOrderElementsOf(commands());
+    List<String> lines = Typed.rvi("--help").out().lines().toList();
+List<String> main = lines.stream().filter(line -> line.matches("  [a-z].*")).map(line -> line.strip().split(" ", 2)[0]).toList();
+Stream<String> others = lines.stream().filter(line -> line.matches("  [A-Z][a-z ]+: .*")).flatMap(line -> Stream.of(line.split(": +", 2)[1].split(", ", -1)));
+
+assertThat(main).containsExactly("jmh", "run", "plan", "cite", "compare", "review");
+assertThat(Stream.concat(main.stream(), others)).containsExactlyInAnyOrderElementsOf(commands());
   }
 
   @Test

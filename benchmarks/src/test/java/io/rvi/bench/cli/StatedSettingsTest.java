@@ -185,7 +185,7 @@ final class StatedSettingsTest {
     RunConfig config = read(List.of("roundTrip=4ms"));
 
     assertThat(table(run, config, config.assignments()))
-        .contains("a simulated round trip of 4ms for latencies and zones");
+        .contains("a simulated round trip of 4ms for latencies,");
   }
 
   private static Assignment changed(Assignment key) {

@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 final class ReportInBrowserTest {
   private static final int WIDE = 1280;
-  private static final int DRAWINGS = 8;
+  private static final int DRAWINGS = 9;
 
   /** Finds every text whose contrast with its background is below WCAG AA. */
   static final String POOR_CONTRAST =

@@ -91,7 +91,7 @@ final class TableNotesTest {
           assertThat(rows.get(0)).as(name).doesNotHaveDuplicates();
           assertThat(keys).as(name).isNotEmpty().doesNotHaveDuplicates();
         });
-    assertThat(rows(table("FailuresTolerated"))).hasSize(2 + 18);
+    assertThat(rows(table("FailuresTolerated"))).hasSize(2 + 12);
   }
 
   @Test
@@ -105,8 +105,8 @@ final class TableNotesTest {
                   .flatMap(row -> row.subList(1, row.size() - 1).stream())
                   .flatMap(cell -> VALUE.matcher(cell).results().map(MatchResult::group));
 
-          assertThat(values).as(name).isNotEmpty().noneMatch(notes::contains);
-        });
+          assertThat(values.filter(notes::contains)).as(name).isEmpty(); });
+assertThat(table("failures")).containsPattern(VALUE);
   }
 
   @Test
@@ -164,10 +164,17 @@ final class TableNotesTest {
 
   @Test
   void shouldNotLimitASettingThatAffectsEveryRow() {
-    assertThat(table("round-trip")).contains("links delayed by 500us each way, ");
+    assertThat(table("round-trip")).contains("a simulated round trip of 1ms, ");
   }
 
-  private static List<List<String>> rows(String text) {
+  @Test
+void shouldNameTheNetworkAndLeaveOutWhatNobodyAskedFor() {
+assertThat(TABLES).allSatisfy((name, text) -> assertThat(text).as(name)
+.containsPattern("loopback network|a simulated round trip of")
+.doesNotContain("Baseline", "per payload byte", "G1"));
+}
+
+private static List<List<String>> rows(String text) {
     return text.lines()
         .filter(line -> line.startsWith("|"))
         .map(line -> List.of(line.substring(2, line.length() - 2).split(" \\| ", -1)))

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * in a bundle.
  */
 enum ChartKind {
-  TOLERANCE("How many crashes does a cluster survive?", Setup.FAILURES),
+  DESIGNS("How do the designs compare?", Setup.LOAD),
+TOLERANCE("How many crashes does a cluster survive?", Setup.FAILURES),
   DATA_LOSS("Were acknowledged records lost?", Setup.OWN),
   OUTAGE("How long do writes stall?", Setup.FAILURES),
   DEPENDENCY("What if ZooKeeper is down?", Setup.FAILURES),
@@ -56,11 +57,11 @@ enum ChartKind {
       return switch (this) {
         case OWN -> "";
         case WORKLOAD -> run.workload();
-        case LOAD -> ConditionsText.join(run.workload(), run.linkDelay(), run.oneJvm());
+        case LOAD -> ConditionsText.join(run.workload(), run.oneJvm());
         case PAUSED_LOAD -> ConditionsText.join(LOAD.inWords(run), run.pauses("deploymentPause"));
         case FAILURES -> run.detection();
         case FAILURES_UNDER_LOAD ->
-            ConditionsText.join(run.workload(), run.linkDelay(), run.detection());
+            ConditionsText.join(run.workload(), run.detection());
         case PAUSES -> run.pauses("detectionPause");
       };
     }

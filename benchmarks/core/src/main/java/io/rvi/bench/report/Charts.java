@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes a chart of each {@link ChartKind} for which a run has figures. */
 record Charts(ReportData data, Readings run) {
-  static List<Block.Answer> of(ReportData data) {
+  /** More designs than this do not fit on a page, so only the usual replica counts are drawn. */
+private static final int DESIGNS_MAX = 12;
+
+static List<Block.Answer> of(ReportData data) {
     Charts charts = new Charts(data, Readings.of(data));
     return Stream.concat(
             Stream.of(ChartKind.values()).flatMap(topic -> charts.answer(topic).stream()),
@@ -37,11 +40,11 @@ record Charts(ReportData data, Readings run) {
 
   private Optional<Block.Answer> answer(ChartKind topic) {
     ChartKind.Across across = topic.across;
-    int sizesMax = across == ChartKind.Across.REPLICAS ? Integer.MAX_VALUE : 1;
+    
     List<Reading> all =
         Metrics.ALL.stream()
             .filter(metric -> metric.topics.contains(topic))
-            .flatMap(metric -> Readings.ofUsualSizes(run.shown(metric), sizesMax).stream())
+            .flatMap(metric -> Readings.ofUsualSizes(run.shown(metric), sizesMax(topic)).stream())
             .filter(one -> across == null || !isLogarithmic(one) || one.value() > 0)
             .toList();
     List<Reading> readings = all.stream().filter(one -> one.withholding().isEmpty()).toList();
@@ -51,7 +54,7 @@ record Charts(ReportData data, Readings run) {
     boolean hasCurves =
         across != null
             && readings.stream().map(one -> across.point(one).x()).distinct().count() > 1;
-    Plot plot = across != null && hasCurves ? lines(readings, across) : bars(readings, across);
+    Plot plot = topic == ChartKind.DESIGNS ? new DesignChart(run, series()).plot(readings) : across != null && hasCurves ? lines(readings, across) : bars(readings, across);
     ConditionsText setup = new ConditionsText(data);
     List<String> loads = readings.stream().map(one -> run.load(one.figure())).distinct().toList();
     String conditions =
@@ -67,7 +70,14 @@ record Charts(ReportData data, Readings run) {
             setup.chart(topic.file(), Sentence.of(topic.question), "", plot, "", conditions)));
   }
 
-  /** Names the designs that lack a value which the chart has for another design. */
+  private int sizesMax(ChartKind topic) {
+if (topic == ChartKind.DESIGNS) {
+return run.designs().size() > DESIGNS_MAX ? 2 : Integer.MAX_VALUE;
+}
+return topic.across == ChartKind.Across.REPLICAS ? Integer.MAX_VALUE : 1;
+}
+
+/** Names the designs that lack a value which the chart has for another design. */
   private String missedRates(List<Reading> readings) {
     String names =
         Sentence.names(

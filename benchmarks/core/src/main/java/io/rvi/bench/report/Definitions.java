@@ -12,7 +12,7 @@ record Definitions(Summary summary, Medium medium) {
   String text() {
     Stream<String> fixed = summary.readings().stream().map(one -> one.metric().definition);
     Stream<String> first = Stream.of(unlessInTerminal(crashes()));
-    Stream<String> last = Stream.of(stalls(), latency(), followers(), repeats());
+    Stream<String> last = Stream.of(stalls(), limit(), latency(), followers(), repeats());
     return TableConditions.sentences(Stream.of(first, fixed, last).flatMap(all -> all).distinct());
   }
 
@@ -38,7 +38,11 @@ record Definitions(Summary summary, Medium medium) {
         : stall + " No gap without a failure was measured.";
   }
 
-  private String repeats() {
+  private String limit() {
+return summary.limit().map(limit -> limit.definition(summary.readings())).orElse("");
+}
+
+private String repeats() {
     String backends =
         Sentence.names(
             summary.readings().stream()

@@ -17,12 +17,9 @@ import java.util.stream.Stream;
 
 /** Arranges a bundle's summary, status and conditions for a page, a terminal or a quotation. */
 public record FirstScreen(List<Analysis> analyses, ReportData data, Summary summary) {
-  /**
-   * Creates a first screen with the default summary, which shows most metrics for only two replica
-   * counts.
-   */
+  /** Creates a first screen that shows only what the run asked. */
   public FirstScreen(List<Analysis> analyses, ReportData data) {
-    this(analyses, data, Summary.of(data));
+    this(analyses, data, Summary.of(data).asAsked());
   }
 
   /**
@@ -33,7 +30,7 @@ public record FirstScreen(List<Analysis> analyses, ReportData data, Summary summ
     List<Block> blocks = new ArrayList<>(status());
     blocks.add(warnings(Medium.PAGE));
     blocks.addAll(results(Medium.PAGE));
-    blocks.add(new Paragraph(Style.SOFT, join(conditions().settings(), intervals())));
+    blocks.add(new Paragraph(Style.SOFT, join(settings(), intervals())));
     blocks.add(new Paragraph(Style.SOFT, join(notes(Medium.PAGE), summary.caveats())));
     return blocks;
   }
@@ -46,7 +43,7 @@ public record FirstScreen(List<Analysis> analyses, ReportData data, Summary summ
     List<Block> blocks = new ArrayList<>(results(Medium.TERMINAL));
     String notes = notes(Medium.TERMINAL);
     blocks.add(new Paragraph(""));
-    blocks.add(new Paragraph(join(conditions().settings(), implementations(), notes)));
+    blocks.add(new Paragraph(join(settings(), implementations(), notes)));
     blocks.add(warnings(Medium.TERMINAL));
     return blocks;
   }
@@ -84,7 +81,7 @@ public record FirstScreen(List<Analysis> analyses, ReportData data, Summary summ
                 .toList()));
     blocks.addAll(isGrave ? 0 : blocks.size(), status(problems().marksEveryPreview()));
     blocks.add(new Paragraph(join(intervals(), notes)));
-    blocks.add(new Paragraph(join(implementations(), conditions().settings(), source)));
+    blocks.add(new Paragraph(join(implementations(), settings(), source)));
     return blocks;
   }
 
@@ -164,7 +161,12 @@ public record FirstScreen(List<Analysis> analyses, ReportData data, Summary summ
             : ".");
   }
 
-  private TableConditions conditions() {
+  /** States the machine, the network and the settings under which the table was measured. */
+public String settings() {
+return conditions().settings();
+}
+
+private TableConditions conditions() {
     return new TableConditions(data, summary);
   }
 

@@ -29,21 +29,18 @@ final class KeyPhrases {
    * @param words the phrase, with {@code #} in place of the value
    * @param neutral a value that changes nothing, and is therefore not stated; may be empty
    * @param experiments the experiments whose figures the key can affect; empty for all
-   * @param scope words to append if the run also had another experiment; may be empty
    */
   private record Phrase(
-      String key, When when, String words, String neutral, List<String> experiments, String scope) {
+      String key, When when, String words, String neutral, List<String> experiments) {
     Phrase unless(String value) {
-      return new Phrase(key, when, words, value, experiments, scope);
+      return new Phrase(key, when, words, value, experiments);
     }
 
     Phrase in(String... names) {
-      return new Phrase(key, when, words, neutral, List.of(names), scope);
+      return new Phrase(key, when, words, neutral, List.of(names));
     }
 
-    Phrase scoped(String more) {
-      return new Phrase(key, when, words, neutral, experiments, more);
-    }
+    
 
     /** Words a stored value, unless it does not matter to a run of the given experiments. */
     Optional<String> of(Value value, List<String> ran) {
@@ -54,9 +51,9 @@ final class KeyPhrases {
             case SET_BY_USER -> value.isUsers();
           };
       boolean isNeutral = neutral.equals(ZERO) ? value.isZero() : value.text().equals(neutral);
-      boolean affectsAll = !ran.isEmpty() && experiments.containsAll(ran);
+      
       return isWanted && !isNeutral && affects(experiments, ran)
-          ? Optional.of(words.replace("#", value.text()) + (affectsAll ? "" : scope))
+          ? Optional.of(words.replace("#", value.text()) )
           : Optional.empty();
     }
   }
@@ -70,10 +67,7 @@ final class KeyPhrases {
   /** The phrases, in the order in which they are stated. */
   private static final List<Phrase> PHRASES =
       List.of(
-          ifSet("roundTrip", "a simulated round trip of #")
-              .unless(ZERO)
-              .in("latency", "deployment")
-              .scoped(" for latencies and zones"),
+          
           ifSet("arrivals", "# arrivals").unless("constant").in("latency"),
           always("duration", "loads measured for #").in("latency", "deployment", "distance"),
           ifUsers("warmup", "# of unmeasured load").in(LOADS),
@@ -128,7 +122,7 @@ final class KeyPhrases {
   private static final List<List<String>> AS_IN_EFFECT =
       List.of(
           List.of("recordBytes", "ratePerSecond", "outageRatePerSecond"),
-          List.of("partitions", "producers", "consumers"),
+          List.of("partitions", "producers", "consumers", "roundTrip"),
           List.of("topology", "latencyInOneJvm", "fsyncDelay", "failureDetection", "allow"));
 
   /**
@@ -145,15 +139,15 @@ final class KeyPhrases {
   private KeyPhrases() {}
 
   private static Phrase always(String key, String words) {
-    return new Phrase(key, When.ALWAYS, words, "", List.of(), "");
+    return new Phrase(key, When.ALWAYS, words, "", List.of());
   }
 
   private static Phrase ifSet(String key, String words) {
-    return new Phrase(key, When.SET, words, "", List.of(), "");
+    return new Phrase(key, When.SET, words, "", List.of());
   }
 
   private static Phrase ifUsers(String key, String words) {
-    return new Phrase(key, When.SET_BY_USER, words, "", List.of(), "");
+    return new Phrase(key, When.SET_BY_USER, words, "", List.of());
   }
 
   /** The phrases that apply to a run. */

@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import java.util.function.UnaryOperator;
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.CrashCounts;
 import io.rvi.bench.analysis.Figures;
@@ -35,7 +36,9 @@ public final class Metrics {
    */
   static final Set<String> WITH_MISSED_LOADS = Set.of("", "latency", "distance", "deployment");
 
-  private static final String MEDIAN = "latency/append.response.p50";
+  private static final Set<String> WITH_ROUND_TRIP = Set.of("latency", "floor", "ratio", "cost", "deployment", "jmh");
+
+private static final String MEDIAN = "latency/append.response.p50";
   private static final String HIGH_RATE = "latency/high-rate.append.response.p";
   private static final String JMH_FAILURES = "jmh/FailuresTolerated.";
   private static final String JMH_LATENCY = "jmh/LatencyByReplicas.";
@@ -90,14 +93,33 @@ public final class Metrics {
     return rank < ALL.size() ? ALL.get(rank).name : "";
   }
 
-  private Metric row(String name, String... ids) {
+  /** Whether a figure is of the benchmark that counts failures, whose times are a by-product. */
+static boolean isOfCountingBenchmark(FigureId id) {
+return Readings.key(id).startsWith(JMH_FAILURES);
+}
+
+/** Whether the key {@code roundTrip} applies to the trials behind a figure. */
+static boolean takesRoundTrip(FigureId id) {
+return WITH_ROUND_TRIP.contains(id.experiment()) && !isOfCountingBenchmark(id);
+}
+
+/** Whether a figure's experiment delays links in its own way, which its row states. */
+static boolean hasOwnDelays(FigureId id) {
+return Set.of("distance", "slow").contains(id.experiment());
+}
+
+static boolean isOfZones(FigureId id) {
+return id.experiment().equals("deployment");
+}
+
+private Metric row(String name, String... ids) {
     Metric metric = new Metric(name, ids);
     rows.add(metric);
     return metric;
   }
 
   private List<Metric> table() {
-    bytes(one -> one.run().linkDelayMs() < COUNTING_DELAY_MS);
+    bytes(one -> one.run().linkDelayMs() < COUNTING_DELAY_MS, UnaryOperator.identity());
     failuresSurvived();
     recordsAfterFailures();
     Stream.of(DurabilityEvent.values()).forEach(this::powerLoss);
@@ -110,7 +132,7 @@ public final class Metrics {
     distance("-matched", RAISED);
     throughput();
     rates();
-    bytes(one -> one.run().linkDelayMs() >= COUNTING_DELAY_MS);
+    bytes(one -> one.run().linkDelayMs() >= COUNTING_DELAY_MS, Metric::detail);
     detection();
     existingClusters();
     otherBenchmarks();
@@ -120,12 +142,12 @@ public final class Metrics {
   }
 
   /** The bytes come first if the links were delayed only in order to count them. */
-  private void bytes(Predicate<Reading> isShown) {
-    row("Bytes sent between nodes per payload byte", "cost/sent.measured")
+  private void bytes(Predicate<Reading> isShown, UnaryOperator<Metric> place) {
+place.apply(row("Bytes sent between nodes per payload byte", "cost/sent.measured"))
         .count()
         .summary()
         .onlyIf(isShown.and(one -> one.design().replicas() > 1));
-    row("Bytes stored per payload byte", "cost/stored.measured")
+    place.apply(row("Bytes stored per payload byte", "cost/stored.measured"))
         .count()
         .summary()
         .onlyIf(isShown.and(one -> one.sibling("cost/sent.measured").isPresent()));
@@ -145,7 +167,7 @@ public final class Metrics {
   }
 
   private void failuresSurvived() {
-    survived("Crashes survived", "writes-resume", JMH_FAILURES + "writesResumeAfter")
+    survived("Crashes survived", "writes-resume", JMH_FAILURES + "writesResumeAfter").summary(Kind.CRASHES)
         .everySize()
         .chart(ChartKind.TOLERANCE)
         .absentIf(row -> row.faults().writesResume().undecided(), CrashCounts.UNDECIDED)
@@ -161,7 +183,7 @@ public final class Metrics {
     survived(
         "Disk losses survived, all in sync",
         "permanent-loss-full",
-        JMH_FAILURES + "permanentLossFull");
+        JMH_FAILURES + "permanentLossFull").refinement();
   }
 
   private Metric survived(String name, String metric, String... underJmh) {
@@ -303,7 +325,7 @@ public final class Metrics {
 
   private void latency() {
     Predicate<Reading> isUsual = one -> PERCENTILES.contains(one.level());
-    Predicate<Reading> variesFsync = one -> Design.varies(one.run().designs(), Design::flush);
+    Predicate<Reading> variesFsync = one -> Design.varies(one.run().designs(), design -> design.flush() == Flush.NONE);
     row("Median latency", MEDIAN, JMH_LATENCY + "p50")
         .underLoad()
         .summary(Kind.LATENCY)
@@ -318,20 +340,18 @@ public final class Metrics {
         one ->
             one.figure().id().experiment().equals("jmh")
                 || one.sibling("floor/append.response.p50.ratio").isPresent();
-    row(ALONE + "median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50")
-        .summary(Kind.BASELINE)
+    row(ALONE + "median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50").summary(Kind.BASELINE).detail()
         .everySize()
         .onlyIf(isComparable);
     rules("", "ratio/p50.against-majority");
     relativeMedians();
-    row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99")
-        .underLoad()
-        .summary(Kind.LATENCY);
-    row(ALONE + "p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99")
-        .summary(Kind.BASELINE);
+    row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().summary(Kind.LATENCY).everySize().limited();
+row("Median", MEDIAN, JMH_LATENCY + "p50").underLoad().chart(ChartKind.DESIGNS);
+row("p99", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().limited().chart(ChartKind.DESIGNS);
+    row(ALONE + "p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99").summary(Kind.BASELINE).detail();
     shares();
     row("Median latency", HIGH_RATE + "50").underLoad().summary(Kind.QUEUED_LATENCY);
-    row("p99 latency", HIGH_RATE + "99").underLoad().summary(Kind.QUEUED_LATENCY);
+    row("p99 latency", HIGH_RATE + "99").underLoad().summary(Kind.QUEUED_LATENCY).limited();
     row("Baseline's median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50")
         .chart(ChartKind.LATENCY_BY_REPLICAS)
         .caveat(BASELINES)
@@ -357,7 +377,7 @@ public final class Metrics {
         .unit("x")
         .summary(Kind.RATIO)
         .everySize()
-        .relativeToFirst()
+        .refinement().relativeToFirst()
         .caveat("Relative latencies compare loads that took turns.");
     row(
             "Median latency relative to # without fsync",
@@ -366,7 +386,7 @@ public final class Metrics {
         .unit("x")
         .summary(Kind.RATIO)
         .everySize()
-        .relativeToIsrWithoutFsync();
+        .refinement().relativeToIsrWithoutFsync();
   }
 
   /**
@@ -375,7 +395,7 @@ public final class Metrics {
    * same rule.
    */
   private void rules(String words, String id) {
-    row(RULES + words, Metric.WAITING_FOR_ALL + id)
+    row(RULES + words, Metric.WAITING_FOR_ALL + id).detail()
         .unit("x")
         .summary()
         .onlyIf(one -> !Design.varies(one.run().designs(), Design::waitsForAll));
@@ -385,11 +405,11 @@ public final class Metrics {
     row("Share of the median that replication adds", "latency/p50.added-by-replication")
         .unit("%")
         .summary();
-    row(ALONE + "share that replication adds", "floor/p50.added-by-replication")
+    row(ALONE + "share that replication adds", "floor/p50.added-by-replication").detail()
         .unit("%")
         .summary(Kind.BASELINE);
     row("Appends delayed by a disk stall", "latency/append.stalled").unit("%").summary();
-    row(ALONE + "appends delayed by a disk stall", "floor/append.stalled")
+    row(ALONE + "appends delayed by a disk stall", "floor/append.stalled").detail()
         .unit("%")
         .summary(Kind.BASELINE);
   }
@@ -403,7 +423,7 @@ public final class Metrics {
         .underLoad()
         .summary(Kind.LATENCY)
         .chart(ChartKind.DEPLOYMENT_LATENCY);
-    row("p99 latency across zones", "deployment/append.p99")
+    row("p99 latency across zones", "deployment/append.p99").limited()
         .underLoad()
         .summary()
         .chart(ChartKind.DEPLOYMENT_LATENCY)
@@ -437,8 +457,7 @@ public final class Metrics {
         .definition(windows.isEmpty() ? JITTER : raised)
         .chart(ChartKind.DISTANCE)
         .caveat(caveat);
-    row(ALONE + "median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50")
-        .summary(Kind.BASELINE);
+    row(ALONE + "median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50").summary(Kind.BASELINE).detail();
     rules("," + all, "distance/#ms" + windows + ".p50.against-majority");
     row("Baseline's median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50")
         .chart(ChartKind.DISTANCE)
@@ -459,7 +478,7 @@ public final class Metrics {
         .ofFollowerIf(true)
         .chart(ChartKind.SLOW_FOLLOWER)
         .caveat(caveat);
-    row(ALONE + "median" + delayed, "slow/delay-#ms" + windows + ".p50.settled.baseline")
+    row(ALONE + "median" + delayed, "slow/delay-#ms" + windows + ".p50.settled.baseline").detail()
         .summary(Kind.BASELINE);
     row("p99 latency" + delayed, "slow/delay-#ms" + windows + ".p99.during")
         .chart(ChartKind.SLOW_FOLLOWER);
@@ -594,7 +613,7 @@ public final class Metrics {
         .underLoad()
         .summary()
         .chart(ChartKind.ATTACH_LATENCY);
-    row("p99 latency", "attach/append.p99").underLoad().summary().chart(ChartKind.ATTACH_LATENCY);
+    row("p99 latency", "attach/append.p99").limited().underLoad().summary().chart(ChartKind.ATTACH_LATENCY);
     row("Median end-to-end latency", "attach/end-to-end.p50").underLoad().summary();
     row(
             "Median latency relative to the first cluster",
@@ -638,7 +657,7 @@ public final class Metrics {
         .summary(Kind.LATENCY)
         .everySize()
         .onlyIf(isOther);
-    row("#: p99 latency", "jmh/*.p99").underLoad().summary().everySize().onlyIf(isOther);
+    row("#: p99 latency", "jmh/*.p99").limited().underLoad().summary().everySize().onlyIf(isOther);
     row("#: mean latency", "jmh/*.mean").underLoad().summary(Kind.LATENCY).everySize();
     row("OpenLoopLatency: p# time to a consumer", "jmh/OpenLoopLatency.end-to-end.p#")
         .summary()

@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import java.time.Duration;
 import io.rvi.bench.analysis.FigureIndex;
 import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.baseline.BaselineSpec;
@@ -41,6 +42,7 @@ final class Readings {
   private final List<Design> designs;
   private final FigureIndex figures;
   private final @Nullable ReportData data;
+private final Optional<P99Limit> limit;
   private final Function<CitedFigure, Set<Uncitable>> reasons;
 
   /** The figure of each design, keyed by {@code experiment/metric}. */
@@ -51,8 +53,7 @@ final class Readings {
    * figure must not be cited.
    */
   Readings(
-      List<Design> designs, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
-    this(designs, figures, null, reasons);
+      List<Design> designs, FigureIndex figures, Optional<Duration> p99Limit, Function<CitedFigure, Set<Uncitable>> reasons) { this(designs, figures, null, p99Limit, reasons);
   }
 
   /**
@@ -62,8 +63,8 @@ final class Readings {
   private Readings(
       List<Design> designs,
       FigureIndex figures,
-      @Nullable ReportData data,
-      Function<CitedFigure, Set<Uncitable>> reasons) {
+      @Nullable ReportData data, Optional<Duration> p99Limit, Function<CitedFigure, Set<Uncitable>> reasons) {
+this.limit = p99Limit.map(P99Limit::new);
     this.reasons = reasons;
     this.figures = figures;
     this.data = data;
@@ -98,8 +99,7 @@ final class Readings {
             .map(row -> Design.of(row, data.declaration(row.backend())))
             .toList(),
         data.figures(),
-        data,
-        new Caveats(data)::against);
+        data, data.conditions().settings().p99Limit(), new Caveats(data)::against);
   }
 
   private void add(String prefix, Design design, List<CitedFigure> figures) {
@@ -118,7 +118,11 @@ final class Readings {
     return designs;
   }
 
-  Rules rules() {
+  Optional<P99Limit> limit() {
+return limit;
+}
+
+Rules rules() {
     return data == null ? Rules.CURRENT : data.rules();
   }
 

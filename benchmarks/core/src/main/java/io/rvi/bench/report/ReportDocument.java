@@ -39,7 +39,7 @@ public final class ReportDocument {
    */
   public ReportDocument(List<Analysis> analyses, ReportData data) {
     this.data = data;
-    this.first = new FirstScreen(analyses, data);
+    this.first = new FirstScreen(analyses, data, Summary.of(data));
     this.charts = Charts.of(data);
   }
 

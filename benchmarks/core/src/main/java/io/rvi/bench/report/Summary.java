@@ -1,5 +1,7 @@
 package io.rvi.bench.report;
 
+import java.util.function.BiFunction;
+import java.time.Duration;
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.FigureIndex;
 import io.rvi.bench.analysis.Figures;
@@ -37,12 +39,20 @@ public final class Summary {
 
   private final Readings run;
   private final List<Reading> shown;
-  private final boolean showsEveryValue;
+  private final Extent extent;
+
+/** How much a table and its notes show. */
+private enum Extent {
+/** The {@link Essentials}, without notes on rvi's internals. */
+ASKED,
+FULL,
+/** Even the numbers that are otherwise withheld. */
+EVERY_VALUE
+}
 
   private Summary(Readings run, int sizesMax) {
     this(
-        run,
-        false,
+        run, Extent.FULL,
         Metrics.ALL.stream()
             .filter(metric -> metric.isInSummary)
             .sorted(Comparator.comparing(metric -> metric.kind != Metric.Kind.RATE_REACHED))
@@ -50,9 +60,9 @@ public final class Summary {
             .toList());
   }
 
-  private Summary(Readings run, boolean showsEveryValue, List<Reading> shown) {
+  private Summary(Readings run, Extent extent, List<Reading> shown) {
     this.run = run;
-    this.showsEveryValue = showsEveryValue;
+    this.extent = extent;
     this.shown = shown;
   }
 
@@ -68,7 +78,7 @@ public final class Summary {
             .filter(cell -> cell.topology() == Topology.EMBEDDED)
             .map(Cell::name)
             .collect(Collectors.toSet());
-    return of(cells, new FigureIndex(figures), figure -> against(figure, inOneJvm));
+    return of(cells, new FigureIndex(figures), Optional.empty(), figure -> against(figure, inOneJvm));
   }
 
   /**
@@ -76,9 +86,9 @@ public final class Summary {
    * why a figure must not be cited.
    */
   public static Summary of(
-      List<Cell> cells, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
+      List<Cell> cells, FigureIndex figures, Optional<Duration> p99Limit, Function<CitedFigure, Set<Uncitable>> reasons) {
     List<Design> designs = cells.stream().map(Design::of).toList();
-    return new Summary(new Readings(designs, figures, reasons), SIZES_MAX);
+    return new Summary(new Readings(designs, figures, p99Limit, reasons), SIZES_MAX);
   }
 
   private static Set<Uncitable> against(CitedFigure figure, Set<String> cellsInOneJvm) {
@@ -89,8 +99,29 @@ public final class Summary {
 
   /** Returns a summary of every replica count that withholds no number. */
   public Summary ofEverything() {
-    return new Summary(run, true, ofEverySize().shown);
-  }
+    return new Summary(run, Extent.EVERY_VALUE, ofEverySize().shown); }
+
+/** Returns the summary for a terminal or a quotation, which shows only what the run asked. */
+public Summary asAsked() {
+return new Summary(run, Extent.ASKED, Essentials.of(shown));
+}
+
+boolean showsInternals() {
+return extent != Extent.ASKED;
+}
+
+List<CitedFigure> figures() {
+return shown.stream().map(Reading::figure).toList();
+}
+
+Optional<P99Limit> limit() {
+return run.limit();
+}
+
+/** Says over which network the table's figures were measured. */
+public String network(NodeNetwork network) {
+return network.of(figures());
+}
 
   /** Returns a summary of the same run that shows every replica count. */
   public Summary ofEverySize() {
@@ -100,8 +131,7 @@ public final class Summary {
   /** Returns a summary of only the replica counts that this summary leaves out. */
   Summary ofOtherSizes() {
     return new Summary(
-        run,
-        showsEveryValue,
+        run, extent,
         ofEverySize().shown.stream().filter(one -> !shown.contains(one)).toList());
   }
 
@@ -115,7 +145,7 @@ public final class Summary {
   }
 
   private Optional<Uncitable> withholding(Reading one) {
-    return one.withholding().filter(any -> !showsEveryValue);
+    return one.withholding().filter(any -> extent != Extent.EVERY_VALUE);
   }
 
   /** Returns the table and its footnotes, or an empty list if no metric was measured. */
@@ -148,17 +178,9 @@ public final class Summary {
     headings.add(Table.Heading.wideText("Sample"));
     List<Table.Row> rows = new ArrayList<>();
     for (List<Reading> metric : Groups.by(tabled, one -> List.of(one.metric(), one.name()))) {
-      String name = metric.get(0).name();
-      for (List<Reading> row : Groups.by(metric, one -> one.design().replicas())) {
-        List<Table.Cell> cells = new ArrayList<>(List.of(Table.Cell.of(name)));
-        if (showsSizes) {
-          cells.add(Table.Cell.of(Integer.toString(row.get(0).design().replicas())));
-        }
-        columns.forEach(column -> cells.add(cell(row, column, footnotes, warnings)));
-        cells.add(Table.Cell.of(sample(row)));
-        rows.add(new Table.Row("", cells));
-        name = "";
-      }
+rows.addAll(rows(metric.get(0).name(), metric, columns, (row, column) -> cell(row, column, footnotes, warnings), this::sample));
+run.limit().filter(any -> metric.get(0).metric().hasLimit).ifPresent(limit -> rows.addAll(
+  rows(limit.name(), metric, columns, (row, column) -> verdict(limit, row, column), row -> "")));
     }
     Block table = new Block.Group("summary", List.of(new Table("", headings, rows)));
     List<Block> blocks = new ArrayList<>(List.of(table));
@@ -166,8 +188,31 @@ public final class Summary {
     return blocks;
   }
 
-  /** Puts the designs that give the same guarantee side by side, and those with fsync first. */
-  private static List<Design> withFsyncFirst(List<Design> designs) {
+  /** Returns one row for each replica count, of which only the first has the name. */
+private List<Table.Row> rows(String name, List<Reading> metric, List<List<Design>> columns,
+  BiFunction<List<Reading>, List<Design>, Table.Cell> cell, Function<List<Reading>, String> sample) {
+List<Table.Row> rows = new ArrayList<>();
+for (List<Reading> row : Groups.by(metric, one -> one.design().replicas())) {
+List<Table.Cell> cells = new ArrayList<>(List.of(Table.Cell.of(rows.isEmpty() ? name : "")));
+if (Design.varies(run.designs(), Design::replicas)) {
+cells.add(Table.Cell.of(Integer.toString(row.get(0).design().replicas())));
+}
+columns.forEach(column -> cells.add(cell.apply(row, column)));
+cells.add(Table.Cell.of(sample.apply(row)));
+rows.add(new Table.Row("", cells));
+}
+return rows;
+}
+
+private Table.Cell verdict(P99Limit limit, List<Reading> row, List<Design> column) {
+return Table.Cell.of(
+row.stream().filter(one -> column.contains(one.design())).findFirst()
+.map(one -> limit.judge(one).words)
+.orElseGet(() -> absence(row.get(0), column)));
+}
+
+/** Puts the designs that give the same guarantee side by side, and those with fsync first. */
+  static List<Design> withFsyncFirst(List<Design> designs) {
     return designs.stream().sorted(Comparator.comparing(one -> one.flush() == Flush.NONE)).toList();
   }
 

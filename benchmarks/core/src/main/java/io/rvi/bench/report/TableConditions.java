@@ -35,11 +35,11 @@ record TableConditions(ReportData data, Summary summary) {
     SettingPhrases phrases = new SettingPhrases(recorded(), data.backends());
     String shared =
         ConditionsText.join(
-            text.ofRun(),
+            text.ofRun(summary.readings().isEmpty() ? data.figures().all() : summary.figures()),
             data.cells().stream().anyMatch(cell -> cell.topology() == Topology.EMBEDDED)
                 ? "all nodes in one JVM"
                 : "",
-            isInOneJvm() ? "" : collector(),
+            isInOneJvm() || !summary.showsInternals() ? "" : collector(),
             text.simulatedCrashes(),
             isOnOneHost() && summary.shows(ChartKind.DEPLOYMENT_LATENCY) ? "simulated zones" : "",
             statesDetection() ? text.detection() : "",
@@ -229,7 +229,12 @@ record TableConditions(ReportData data, Summary summary) {
         || (summary.shows(Kind.LATENCY) && recorded().linkDelay().isPresent());
   }
 
-  /** Describes the limits on messages in flight, which determine latency once requests queue. */
+  /** Under an ordinary load, the limits on messages in flight are among rvi's internals. */
+private boolean statesWindows() {
+return summary.shows(Kind.QUEUED_LATENCY) || (summary.showsInternals() && (canQueue() || summary.shows(ChartKind.THROUGHPUT_BY_REPLICAS)));
+}
+
+/** Describes the limits on messages in flight, which determine latency once requests queue. */
   private String windows() {
     boolean isPipelined =
         ofKafka(ParityItem.IN_FLIGHT.key()).filter(limit -> !limit.equals("1")).isPresent();
@@ -237,7 +242,7 @@ record TableConditions(ReportData data, Summary summary) {
         Stream.of(
             data.parity(ParityItem.REPLICATION_WINDOW)
                 .flatMap(row -> row.differingAmong(backends()))
-                .filter(row -> canQueue() || summary.shows(ChartKind.THROUGHPUT_BY_REPLICAS))
+                .filter(row -> statesWindows())
                 .map(
                     row ->
                         "Messages in flight per follower differ: "

@@ -41,7 +41,7 @@ final class PublishedTablesTest {
     assertThat(quotation(RATIS))
         .contains("ratis has mostly default settings")
         .doesNotContain("Set for");
-    assertThat(quotation(RATIS_SETTINGS))
+    assertThat(full(RATIS_SETTINGS).quotation(""))
         .contains(
             "Set for ratis: raft.server.log.log-metadata.enabled=false",
             "retrycache.expirytime=5s.")
@@ -51,8 +51,7 @@ final class PublishedTablesTest {
 
   @Test
   void shouldShowTheProtocolAloneAndTheTransportEverywhere() throws IOException {
-    FirstScreen first =
-        new FirstScreen(List.of(), StoredReport.summary(SharedRuns.committed(JMH_LATENCY)));
+    FirstScreen first = full(JMH_LATENCY);
 
     assertThat(first.quotation(""))
         .containsSubsequence("Baseline: median", "| 0.410 ms (0.393 to 0.428) | 0.361 ms (")
@@ -60,12 +59,13 @@ final class PublishedTablesTest {
         .doesNotContain("†");
     assertThat(String.join(" ", TextRenderer.render(first.terminal(), 80)).replaceAll(" +", " "))
         .contains("Baseline", "0.410 ms", "0.361 ms", "on gRPC", "on bare sockets");
+assertThat(quotation(JMH_LATENCY)).contains("on gRPC").doesNotContainIgnoringCase("baseline");
   }
 
   @Test
   void shouldNameTheSettingsThatDecideALatencyOverLongLinks() throws IOException {
-    assertThat(quotation(NETWORK))
-        .contains("isr 1, raft 8", "linger 0ms, 5 requests in flight")
+    assertThat(quotation(NETWORK)).contains("isr 1, raft 8", "linger 0ms, 5 requests in flight");
+assertThat(full(NETWORK).quotation(""))
         .contains(
             "Kafka's latency includes one producer's queue",
             "20 ms added to each round trip | 21.0 ms (range 20.8 to 21.2) | 25.6 ms",
@@ -85,13 +85,14 @@ final class PublishedTablesTest {
 
   @Test
   void shouldApplyOneRuleToTheStallsOfRunsAndOfJmh() throws IOException {
-    assertThat(quotation(JMH_FAILURES))
+    assertThat(quotation(JMH_FAILURES)).contains("Crashes survived").doesNotContain("†");
+assertThat(full(JMH_FAILURES).quotation(""))
         .contains(
             "| Crashes survived | 1 | 0 | 0 |", "| 736 ms† | 733 ms† | 2 trials on 2 clusters")
         .contains("No gap without a failure was measured");
     assertThat(caveats(JMH_FAILURES, "jmh/raft-n3-none-1024/FailuresTolerated.outage"))
         .containsExactly("preview (do not cite)");
-    assertThat(quotation(RESTARTS))
+    assertThat(full(RESTARTS).quotation(""))
         .contains("579 ms†", "475 ms (360 to 593)", "| Longest gap without a failure | 14.2 ms (");
   }
 
@@ -101,7 +102,12 @@ final class PublishedTablesTest {
     assertThat(CitingRule.isEnough(measurements, clusters)).isEqualTo(isEnough);
   }
 
-  private static String quotation(String id) throws IOException {
+  private static FirstScreen full(String id) throws IOException {
+ReportData data = StoredReport.summary(SharedRuns.committed(id));
+return new FirstScreen(List.of(), data, Summary.of(data));
+}
+
+private static String quotation(String id) throws IOException {
     return new FirstScreen(List.of(), StoredReport.summary(SharedRuns.committed(id))).quotation("");
   }
 

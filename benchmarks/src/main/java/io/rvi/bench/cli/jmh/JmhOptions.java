@@ -1,5 +1,8 @@
 package io.rvi.bench.cli.jmh;
 
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.config.CellKeys;
+import java.time.Duration;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
@@ -332,7 +335,16 @@ final class JmhOptions extends CommandLineOptions {
     return hasFile;
   }
 
-  /** Returns the files that list SSH hosts. The result is empty unless the topology uses hosts. */
+  /** The simulated round trip between the nodes; empty for none. */
+java.util.Optional<String> roundTrip() {
+return java.util.Optional.of(places.value(CellKeys.ROUND_TRIP)).filter(trip -> CellKeys.linkDelay(trip).isPresent());
+}
+
+java.util.Optional<Duration> p99Limit() {
+return forkKeys.stream().filter(one -> one.key().equals(RunKeys.P99_LIMIT.key())).findFirst().map(one -> RunKeys.P99_LIMIT.parse(one.text())).filter(limit -> !limit.isZero());
+}
+
+/** Returns the files that list SSH hosts. The result is empty unless the topology uses hosts. */
   Collection<String> hostsFiles() {
     return places.hosts().isEmpty() ? explicit(ClusterParams.HOSTS_FILE) : List.of(places.hosts());
   }

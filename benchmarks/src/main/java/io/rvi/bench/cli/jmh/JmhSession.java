@@ -1,5 +1,7 @@
 package io.rvi.bench.cli.jmh;
 
+import io.rvi.bench.bundle.RecordedEnvironment.Nodes;
+import io.rvi.bench.report.NodeNetwork;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.config.Problems;
@@ -355,8 +357,10 @@ final class JmhSession {
   private List<String> summary(Collection<RunResult> results, boolean isSound) {
     List<String> changed = planned.changedParameters();
     boolean isCold = planned.measuresColdJvms();
+boolean isRemote = planned.cells().stream().anyMatch(cell -> cell.topology().isRemote());
+NodeNetwork network = new NodeNetwork(isRemote ? Nodes.ON_HOSTS : Nodes.LOCAL, options.roundTrip(), Optional.empty());
     return TextRenderer.render(
-        parse(results).summary(changed, isCold, isSound), terminal.columns());
+        parse(results).summary(changed, isCold, isSound, network, options.p99Limit()), terminal.columns());
   }
 
   private void show(List<String> summary) {

@@ -1,5 +1,6 @@
 package io.rvi.bench.review;
 
+import io.rvi.bench.figure.LimitRule;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.figure.CitedFigure;
 import io.rvi.bench.figure.CitingRule;
@@ -49,17 +50,9 @@ record Limit(NavigableMap<Double, Verdict> steps) {
    */
   record Measured(
       CitedFigure figure, Sentence words, boolean canAdmit, boolean canReject, double timerMs) {
-    /**
-     * Creates a measured p99. A pooled percentile cannot rule out a design, because a single bad
-     * cluster can determine it.
-     */
     static Measured p99(Source source, CitedFigure figure, Sentence words) {
-      boolean isSound =
-          isSound(source, figure)
-              && Figures.hasInterval(figure)
-              && figure.forks() >= CitingRule.MEASUREMENTS_MIN;
-      return new Measured(
-          figure, words, isSound && !figure.atLeast(), isSound && !source.isPooled(figure), 0);
+      LimitRule rule = LimitRule.ofP99(figure, isSound(source, figure), source.isPooled(figure));
+return new Measured(figure, words, rule.canAdmit(), rule.canReject(), 0);
     }
 
     /**
@@ -120,7 +113,7 @@ record Limit(NavigableMap<Double, Verdict> steps) {
       double limitMs, List<Measured> times, int shortestTimerMs) {
     Optional<Measured> best =
         times.stream()
-            .filter(one -> one.canAdmit() && Figures.high(one.figure()) <= limitMs)
+            .filter(one -> one.canAdmit() && LimitRule.isWithin(one.figure(), limitMs))
             .min(Comparator.comparingDouble(Measured::timerMs));
     Optional<Sentence> within = best.map(Measured::words);
     // A stall that was measured with a long failure detection time does not show that a shorter
@@ -132,7 +125,7 @@ record Limit(NavigableMap<Double, Verdict> steps) {
                 one ->
                     one.canReject()
                         && one.timerMs() <= timerMs
-                        && Figures.low(one.figure()) > limitMs)
+                        && LimitRule.isAbove(one.figure(), limitMs))
             .findFirst()
             .map(Measured::words);
     if (within.isPresent() && over.isPresent()) {

@@ -1,5 +1,8 @@
 package io.rvi.bench.experiment.jmh;
 
+import io.rvi.bench.report.NodeNetwork;
+import java.util.Optional;
+import java.time.Duration;
 import io.rvi.bench.analysis.FigureIndex;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.analysis.RunData;
@@ -48,6 +51,9 @@ public final class JmhResults {
   private static final Set<String> ALWAYS_IN_IDS = Set.of("consistency", "event", "operation");
 
   private static final String SETTINGS = "settings";
+
+/** The notes' words for the benchmarks whose names do not appear in the table's rows. */
+private static final Map<String, String> LOADS = Map.of("FailuresTolerated", "Load during failures", "LatencyByReplicas", "Load for latencies");
 
   /**
    * The maximum length of a variant, which is the suffix that lists parameter values in a figure
@@ -254,7 +260,7 @@ public final class JmhResults {
    * @param isCold see {@link JmhPlan#coldJvms}
    * @param isSound see {@link Summary#warnings}
    */
-  public List<Block> summary(List<String> changed, boolean isCold, boolean isSound) {
+  public List<Block> summary(List<String> changed, boolean isCold, boolean isSound, NodeNetwork network, Optional<Duration> p99Limit) {
     RunVerdict verdict = new RunVerdict();
     JmhAnalysis.judge(this, Losses.NONE, verdict);
     boolean isInvalid = verdict.validity() == Validity.INVALID;
@@ -264,12 +270,13 @@ public final class JmhResults {
         Summary.of(
                 planned.stream().flatMap(one -> one.cells().stream()).toList(),
                 new FigureIndex(scores().stream().map(Score::cited).toList())
-                    .withVariants(variantsInWords(List.of())),
+                    .withVariants(variantsInWords(List.of())), p99Limit,
                 figure -> reasons.getOrDefault(figure.id(), Set.of()))
-            .ofEverySize();
+            .ofEverySize().asAsked();
     List<Block> blocks = new ArrayList<>(summary.table());
     blocks.addAll(notes(changed, List.of(), false));
-    blocks.add(new Block.Paragraph(summary.definitions()));
+    blocks.add(new Block.Paragraph("Conditions: " + summary.network(network) + "."));
+blocks.add(new Block.Paragraph(summary.definitions()));
     blocks.add(new Block.Items(summary.warnings(isSound)));
     return blocks;
   }
@@ -297,7 +304,7 @@ public final class JmhResults {
               : "");
       words.removeIf(String::isEmpty);
       String subject =
-          ConditionsText.join(isOneBenchmark ? "Load" : one.name(), variantInTable(one));
+          ConditionsText.join(isOneBenchmark ? "Load" : LOADS.getOrDefault(one.name(), one.name()), variantInTable(one));
       notes.add(subject + ": " + String.join(", ", words) + ".");
     }
     for (JmhEntry entry : entries) {

@@ -1,5 +1,10 @@
 package io.rvi.bench.experiment.jmh;
 
+import io.rvi.bench.figure.Validity;
+import java.time.Duration;
+import java.util.Optional;
+import io.rvi.bench.bundle.RecordedEnvironment.Nodes;
+import io.rvi.bench.report.NodeNetwork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
@@ -38,6 +43,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Tests how JMH's JSON is turned into figures, tables, the scores file and the verdict. */
 final class JmhResultsTest {
+private static final NodeNetwork LOOPBACK = new NodeNetwork(Nodes.LOCAL, Optional.empty(), Optional.empty());
+
 
   private static final Cell ISR = cell("isr");
   private static final Combination PAIRED =
@@ -127,25 +134,43 @@ final class JmhResultsTest {
     ArrayNode entries = Json.object().arrayNode();
     for (double least : List.of(1.0, 2.0)) {
       Map<String, String> settings = Map.of("settings", "isr:min.insync.replicas=" + (int) least);
-      Combination one = new Combination(FAILURES.benchmark(), settings, List.of(cell("raft")), 1);
-      planned.add(one);
-      ObjectNode entry = entry(one, Map.of("outage", List.of(least * 100)));
+      Combination one = new Combination(FAILURES.benchmark(), settings, List.of(cell("raft")), 5); planned.add(one);
+      ObjectNode entry = entry(one, Map.of("outage", Collections.nCopies(5, least * 100)));
       ObjectNode counts = entry.withObject("/secondaryMetrics");
-      metric(counts.putObject("writesResumeAfter"), "crashes", List.of(1.0));
-      metric(counts.putObject("permanentLoss"), "crashes", List.of(least));
+      metric(counts.putObject("writesResumeAfter"), "crashes", Collections.nCopies(5, 1.0)); metric(counts.putObject("permanentLoss"), "crashes", Collections.nCopies(5, least));
       entries.add(entry);
     }
 
     assertThat(lines(new JmhResults(planned, entries), false))
         .containsOnlyOnce(
             "Crashes survived|1",
-            "Disk losses survived, worst case|1 or 2",
-            "Stall: leader crash|100 ms†")
+            "Disk losses survived, worst case|1 or 2").anyMatch(line -> line.startsWith("Stall: leader crash|100 ms"))
         .anyMatch(line -> line.contains("Min ISR does not affect raft"))
         .noneMatch(line -> line.contains("min.insync.replicas") || line.contains("200 ms"));
   }
 
-  private static JmhResults varied(String... settings) {
+  @Test
+void shouldPutCountsOfOneForkBesideCitableLatenciesWithoutADagger() {
+Combination counts = new Combination(FAILURES.benchmark(), Map.of("backend", "isr"), List.of(ISR), 1);
+Combination latency = new Combination(PAIRED.benchmark(), PAIRED.params(), PAIRED.cells(), 5);
+ObjectNode counted = entry(counts, Map.of("outage", List.of(700.0)));
+metric(counted.withObject("/secondaryMetrics").putObject("writesResumeAfter"), "crashes", List.of(2.0));
+List<Double> fast = List.of(4.0, 4.1, 4.2, 4.1, 4.0);
+List<Double> slow = List.of(40.0, 41.0, 42.0, 41.0, 40.0);
+ObjectNode timed = entry(latency, Map.of("isr.n3.p50", fast, "raft.n3.p50", fast, "isr.n3.p99", slow, "raft.n3.p99", fast));
+JmhResults results = new JmhResults(List.of(counts, latency), Json.object().arrayNode().add(counted).add(timed));
+NodeNetwork network = new NodeNetwork(Nodes.LOCAL, Optional.of("1.5ms"), Optional.empty());
+RunVerdict verdict = new RunVerdict();
+JmhAnalysis.judge(results, Losses.NONE, verdict);
+
+assertThat(verdict.validity()).isEqualTo(Validity.VALID);
+assertThat(String.join("\n", TextRenderer.render(results.summary(List.of(), false, true, network, Optional.of(Duration.ofMillis(15))), 200)))
+.containsSubsequence("Crashes survived", "Median latency", "p99 latency", "a simulated round trip of 1.5ms")
+.containsPattern("p99 limit of 15 ms +missed +met")
+.doesNotContain("†", "Stall");
+}
+
+private static JmhResults varied(String... settings) {
     List<Combination> planned =
         Stream.of(settings)
             .map(
@@ -159,7 +184,7 @@ final class JmhResultsTest {
   }
 
   private static List<String> rows(JmhResults results) {
-    return TextRenderer.render(results.summary(List.of(), false, true), 200).stream()
+    return TextRenderer.render(results.summary(List.of(), false, true, LOOPBACK, Optional.empty()), 200).stream()
         .filter(line -> line.contains("median latency"))
         .map(line -> line.strip().replaceFirst(" {2,}.*", ""))
         .toList();
@@ -465,7 +490,7 @@ final class JmhResultsTest {
   }
 
   private static List<String> lines(JmhResults results, boolean isCold) {
-    return TextRenderer.render(results.summary(List.of("consumers"), isCold, true), 200).stream()
+    return TextRenderer.render(results.summary(List.of("consumers"), isCold, true, LOOPBACK, Optional.empty()), 200).stream()
         .map(line -> line.strip().replaceAll(" {2,}", "|"))
         .toList();
   }

@@ -1,0 +1,36 @@
+package io.rvi.bench.figure;
+
+/**
+ * What a measured time can say about a limit. It decides a limit only if the limit lies outside its
+ * interval. Tables, charts and reviews all ask this rule.
+ *
+ * @param canAdmit whether the time can show that a limit is met
+ * @param canReject whether it can show that a limit is missed
+ */
+public record LimitRule(boolean canAdmit, boolean canReject) {
+  /**
+   * A pooled percentile cannot rule out a design, because a single bad cluster can determine it.
+   *
+   * @param isBeyondDoubt whether the figure has no {@linkplain Citing#doubts doubts}
+   */
+  public static LimitRule ofP99(CitedFigure p99, boolean isBeyondDoubt, boolean isPooled) {
+    boolean isSound =
+        isBeyondDoubt
+            && p99.low() != null
+            && p99.high() != null
+            && p99.forks() >= CitingRule.MEASUREMENTS_MIN;
+    return new LimitRule(isSound && !p99.atLeast(), isSound && !isPooled);
+  }
+
+  /** Whether the whole interval is within a limit, which is in the figure's unit. */
+  public static boolean isWithin(CitedFigure time, double limit) {
+    Double high = time.high() == null ? time.value() : time.high();
+    return high != null && high <= limit;
+  }
+
+  /** Whether the whole interval is above a limit, which is in the figure's unit. */
+  public static boolean isAbove(CitedFigure time, double limit) {
+    Double low = time.low() == null ? time.value() : time.low();
+    return low != null && low > limit;
+  }
+}
