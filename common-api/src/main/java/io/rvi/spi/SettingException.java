@@ -1,7 +1,8 @@
 package io.rvi.spi;
 
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.stream.Collectors;
+
 /** An invalid setting: an unknown key, a malformed value or a value out of range. */
 public final class SettingException extends RuntimeException {
   private final String key;

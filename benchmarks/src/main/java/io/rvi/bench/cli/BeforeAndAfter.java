@@ -1,6 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.render.Table;
 import static io.rvi.bench.report.TextTable.Align.LEFT;
 import static io.rvi.bench.report.TextTable.Align.RIGHT;
 
@@ -9,6 +8,7 @@ import io.rvi.bench.compare.BundlePair.Row;
 import io.rvi.bench.compare.Judgement;
 import io.rvi.bench.figure.FigureId;
 import io.rvi.bench.figure.PlainWords;
+import io.rvi.bench.render.Table;
 import io.rvi.bench.report.SummaryEntry;
 import io.rvi.bench.report.TextTable;
 import io.rvi.bench.stats.Interval;
@@ -67,23 +67,41 @@ final class BeforeAndAfter {
       text.add(aligned.get(i + 1));
     }
     return text;
-}
+  }
 
-/** Returns the table for a document, in which each measure is named in its first row. */
-Table table() {
-List<Table.Row> rows = new ArrayList<>();
-String previous = "";
-for (Line line : lines) {
-String measure = line.before.measure();
-rows.add(new Table.Row("", Stream.of(measure.equals(previous) ? "" : measure, design(line), first.text(line.before), after(line), ratio(line)).map(Table.Cell::of).toList()));
-previous = measure;
-}
-return new Table("", List.of(Table.Heading.text(""), Table.Heading.text("Design"), Table.Heading.number("Before (A)"), Table.Heading.number("After (B)"), Table.Heading.text("B/A")), rows);
-}
+  /** Returns the table for a document, in which each measure is named in its first row. */
+  Table table() {
+    List<Table.Row> rows = new ArrayList<>();
+    String previous = "";
+    for (Line line : lines) {
+      String measure = line.before.measure();
+      rows.add(
+          new Table.Row(
+              "",
+              Stream.of(
+                      measure.equals(previous) ? "" : measure,
+                      design(line),
+                      first.text(line.before),
+                      after(line),
+                      ratio(line))
+                  .map(Table.Cell::of)
+                  .toList()));
+      previous = measure;
+    }
+    return new Table(
+        "",
+        List.of(
+            Table.Heading.text(""),
+            Table.Heading.text("Design"),
+            Table.Heading.number("Before (A)"),
+            Table.Heading.number("After (B)"),
+            Table.Heading.text("B/A")),
+        rows);
+  }
 
-/** Explains the table's asterisks, if it has any. */
-List<String> cautions() {
-String marks =
+  /** Explains the table's asterisks, if it has any. */
+  List<String> cautions() {
+    String marks =
         lines.stream()
             .flatMap(line -> Stream.concat(first.marks(line.before), second.marks(line.after)))
             .distinct()

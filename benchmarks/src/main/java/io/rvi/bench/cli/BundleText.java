@@ -23,7 +23,10 @@ final class BundleText {
    */
   static String line(Bundle bundle) {
     try {
-      return bundle.id() + (bundle.isComplete() ? "  " + key(bundle) : "") + "  " + validity(bundle);
+      return bundle.id()
+          + (bundle.isComplete() ? "  " + key(bundle) : "")
+          + "  "
+          + validity(bundle);
     } catch (BundleException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,7 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.report.ReportData;
-import io.rvi.bench.report.Summary;
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleException;
 import io.rvi.bench.bundle.FigureFiles;
@@ -13,7 +11,9 @@ import io.rvi.bench.report.Analyses;
 import io.rvi.bench.report.Citation;
 import io.rvi.bench.report.ConditionsText;
 import io.rvi.bench.report.FirstScreen;
+import io.rvi.bench.report.ReportData;
 import io.rvi.bench.report.StoredReport;
+import io.rvi.bench.report.Summary;
 import io.rvi.bench.terminal.CliException;
 import io.rvi.bench.terminal.Context;
 import io.rvi.bench.terminal.ExitCode;
@@ -52,10 +52,13 @@ final class CiteCommand implements Callable<Integer> {
       description = "Print a citation, even of a run: text, bibtex, cff or csl (CSL-JSON).")
   private @Nullable String style;
 
-  @Option(names = "--all", description = "Add the baseline, bytes, uncitable times and every replica count to the table.")
-private boolean isFull;
+  @Option(
+      names = "--all",
+      description =
+          "Add the baseline, bytes, uncitable times and every replica count to the table.")
+  private boolean isFull;
 
-@Option(names = "--json", description = "Print JSON, including the figure and its bundle.")
+  @Option(names = "--json", description = "Print JSON, including the figure and its bundle.")
   private boolean json;
 
   private final Context context;
@@ -118,11 +121,16 @@ private boolean isFull;
               .map(key -> "**These figures are superseded by " + key + ".**\n\n")
               .orElse("");
       ReportData data = StoredReport.summary(bundle);
-Summary summary = isFull ? Summary.of(data).ofEverySize() : Summary.of(data).asAsked();
-return superseded + new FirstScreen(Analyses.all(), data, summary).quotation(source + ".") + "\n"; }
-if (isFull) {
-throw new CliException(ExitCode.USAGE, "--all extends a run's table, but this prints a citation; leave out --all");
-}
+      Summary summary = isFull ? Summary.of(data).ofEverySize() : Summary.of(data).asAsked();
+      return superseded
+          + new FirstScreen(Analyses.all(), data, summary).quotation(source + ".")
+          + "\n";
+    }
+    if (isFull) {
+      throw new CliException(
+          ExitCode.USAGE,
+          "--all extends a run's table, but this prints a citation; leave out --all");
+    }
     return figure == null
         ? citation.of(chosen)
         : citation.of(chosen, figure, StoredReport.meaning(found.bundle(), figure));

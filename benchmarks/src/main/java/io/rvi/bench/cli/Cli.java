@@ -29,7 +29,7 @@ final class Cli {
   private static final String JMH = "jmh";
   private static final String PLAN = "plan";
   private static final String VERBOSE = "--verbose";
-private static final List<String> MAIN = List.of(JMH, "run", PLAN, "cite", "compare", "review");
+  private static final List<String> MAIN = List.of(JMH, "run", PLAN, "cite", "compare", "review");
 
   private final Context context;
   private final Map<String, BackendCommand> backendCommands = new TreeMap<>();
@@ -140,7 +140,8 @@ private static final List<String> MAIN = List.of(JMH, "run", PLAN, "cite", "comp
       commands.keySet().retainAll(List.of(first));
     }
     commands.forEach((name, command) -> commandLine.addSubcommand(name, command.get()));
-    commandLine.addSubcommand(JMH, described("Measure the failures survived and the latency, or run any JMH benchmark."));
+    commandLine.addSubcommand(
+        JMH, described("Measure the failures survived and the latency, or run any JMH benchmark."));
     backendCommands
         .values()
         .forEach(
@@ -168,25 +169,26 @@ private static final List<String> MAIN = List.of(JMH, "run", PLAN, "cite", "comp
 
   private static String commandGroups(CommandLine.Help help) {
     Map<String, CommandLine.Help> rest = new LinkedHashMap<>(help.subcommands());
-if (rest.isEmpty()) {
-return "";
-}
-Map<String, CommandLine.Help> main = new LinkedHashMap<>();
-MAIN.stream().filter(rest::containsKey).forEach(name -> main.put(name, rest.remove(name)));
-return "%nCommands for a design review:%n%s".formatted(help.commandList(main))
-+ "%nOther commands, which \"rvi help COMMAND\" explains:%n".formatted()
-+ group(rest, "Setup", List.of("config", "doctor", "completion", "help"))
-+ group(rest, "Results", List.of("show", "report", "export", "verify", "index"))
-+ group(rest, "Further questions", List.of("attach", "predict", "sensitivity"))
-+ group(rest, "Servers and tools", List.copyOf(rest.keySet()));
-}
+    if (rest.isEmpty()) {
+      return "";
+    }
+    Map<String, CommandLine.Help> main = new LinkedHashMap<>();
+    MAIN.stream().filter(rest::containsKey).forEach(name -> main.put(name, rest.remove(name)));
+    return "%nCommands for a design review:%n%s".formatted(help.commandList(main))
+        + "%nOther commands, which \"rvi help COMMAND\" explains:%n".formatted()
+        + group(rest, "Setup", List.of("config", "doctor", "completion", "help"))
+        + group(rest, "Results", List.of("show", "report", "export", "verify", "index"))
+        + group(rest, "Further questions", List.of("attach", "predict", "sensitivity"))
+        + group(rest, "Servers and tools", List.copyOf(rest.keySet()));
+  }
 
-/** Names some commands on one line of the help, and removes them from {@code rest}. */
-private static String group(Map<String, CommandLine.Help> rest, String title, List<String> names) {
-List<String> present = names.stream().filter(rest::containsKey).toList();
-present.forEach(rest::remove);
-return "  %-19s%s%n".formatted(title + ":", String.join(", ", present));
-}
+  /** Names some commands on one line of the help, and removes them from {@code rest}. */
+  private static String group(
+      Map<String, CommandLine.Help> rest, String title, List<String> names) {
+    List<String> present = names.stream().filter(rest::containsKey).toList();
+    present.forEach(rest::remove);
+    return "  %-19s%s%n".formatted(title + ":", String.join(", ", present));
+  }
 
   /**
    * Creates a placeholder subcommand, whose only purpose is to appear in the help's list of

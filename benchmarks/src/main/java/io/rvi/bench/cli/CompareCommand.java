@@ -52,10 +52,13 @@ final class CompareCommand implements Callable<Integer> {
   @Option(names = "--all", description = "List every condition that differs and every figure.")
   private boolean all;
 
-  @Option(names = "--style", paramLabel = "STYLE", description = "Print text, which is the default, or markdown.")
-private String style = "text";
+  @Option(
+      names = "--style",
+      paramLabel = "STYLE",
+      description = "Print text, which is the default, or markdown.")
+  private String style = "text";
 
-@Option(names = "--json", description = "Print JSON, always with every figure.")
+  @Option(names = "--json", description = "Print JSON, always with every figure.")
   private boolean json;
 
   private final Context context;
@@ -68,7 +71,8 @@ private String style = "text";
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
     boolean isMarkdown = isMarkdown();
-if (!json) { options.warnOfStandIns(context.terminal()::print);
+    if (!json) {
+      options.warnOfStandIns(context.terminal()::print);
     }
     Compared compared = compare(usable(first), usable(second));
     Terminal terminal = context.terminal();
@@ -78,25 +82,27 @@ if (!json) { options.warnOfStandIns(context.terminal()::print);
         terminal.say("note: " + ComparisonText.NOTHING_SHARED);
       }
     } else if (isMarkdown) {
-terminal.out().print(new ComparisonText(compared).markdown(all) + "\n");
-} else { ComparisonText text = new ComparisonText(compared);
+      terminal.out().print(new ComparisonText(compared).markdown(all) + "\n");
+    } else {
+      ComparisonText text = new ComparisonText(compared);
       (all ? text.all() : text.screen(terminal.columns())).forEach(terminal::print);
     }
     return ExitCode.FINE;
   }
 
   private boolean isMarkdown() {
-boolean isMarkdown = style.equalsIgnoreCase("markdown");
-if (!isMarkdown && !style.equalsIgnoreCase("text")) {
-throw new CliException(ExitCode.USAGE, "--style must be text or markdown, not \"" + style + "\"");
-}
-if (isMarkdown && json) {
-throw new CliException(ExitCode.USAGE, "give either --style markdown or --json");
-}
-return isMarkdown;
-}
+    boolean isMarkdown = style.equalsIgnoreCase("markdown");
+    if (!isMarkdown && !style.equalsIgnoreCase("text")) {
+      throw new CliException(
+          ExitCode.USAGE, "--style must be text or markdown, not \"" + style + "\"");
+    }
+    if (isMarkdown && json) {
+      throw new CliException(ExitCode.USAGE, "give either --style markdown or --json");
+    }
+    return isMarkdown;
+  }
 
-private static Compared compare(ResolvedId a, ResolvedId b) throws BundleException {
+  private static Compared compare(ResolvedId a, ResolvedId b) throws BundleException {
     CitedFigure one = a.figure();
     CitedFigure other = b.figure();
     if (one == null && other == null) {

@@ -1,7 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.report.Analyses;
-import io.rvi.bench.report.FirstScreen;
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleException;
 import io.rvi.bench.bundle.RunFiles;
@@ -12,8 +10,10 @@ import io.rvi.bench.figure.FigureId;
 import io.rvi.bench.figure.PlainWords;
 import io.rvi.bench.figure.Problem;
 import io.rvi.bench.figure.Uncitable;
+import io.rvi.bench.report.Analyses;
 import io.rvi.bench.report.Caveats;
 import io.rvi.bench.report.FigureBasis;
+import io.rvi.bench.report.FirstScreen;
 import io.rvi.bench.report.ReportData;
 import io.rvi.bench.report.StoredReport;
 import io.rvi.bench.report.Summary;
@@ -61,11 +61,11 @@ final class ComparedSide {
   }
 
   /** States the conditions as the bundle's own table does; empty if it has none. */
-String conditions() {
-return data == null ? "" : new FirstScreen(Analyses.all(), data).settings();
-}
+  String conditions() {
+    return data == null ? "" : new FirstScreen(Analyses.all(), data).settings();
+  }
 
-/** Like {@link #mainTable}, but with the rows and replica counts that the table leaves out. */
+  /** Like {@link #mainTable}, but with the rows and replica counts that the table leaves out. */
   Map<FigureId, SummaryEntry> everySize() {
     return entries(Summary::ofEverySize);
   }

@@ -1,8 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.render.MarkdownRenderer;
-import io.rvi.bench.render.Block;
-import io.rvi.bench.render.Table;
 import static io.rvi.bench.report.TextTable.Align.LEFT;
 
 import io.rvi.bench.bundle.Bundle;
@@ -15,6 +12,9 @@ import io.rvi.bench.figure.CitingRule;
 import io.rvi.bench.figure.FigureId;
 import io.rvi.bench.figure.Uncitable;
 import io.rvi.bench.figure.UnitScale;
+import io.rvi.bench.render.Block;
+import io.rvi.bench.render.MarkdownRenderer;
+import io.rvi.bench.render.Table;
 import io.rvi.bench.report.TextTable;
 import io.rvi.bench.stats.Comparison;
 import java.util.ArrayList;
@@ -91,51 +91,65 @@ final class ComparisonText {
           case NAMED, NONE -> List.of();
         };
     return new BeforeAndAfter(compared.pair(), matched, first, second);
-}
+  }
 
-/** Returns a table that can stand alone in a document, with the conditions of both runs. */
-String markdown(boolean hasEveryFigure) {
-BeforeAndAfter main = mainTable();
-List<Block> blocks = new ArrayList<>();
-List<String> notes = new ArrayList<>(remark());
-if (hasEveryFigure || main.rows().isEmpty()) {
-List<Row> rows = hasEveryFigure ? everyRow() : rankedForDisplay();
-if (!rows.isEmpty()) {
-blocks.add(byId(rows));
-}
-notes.addAll(footnotes(rows, true));
-} else {
-blocks.add(main.table());
-notes.addAll(main.cautions());
-notes.addAll(footnotes(main.rows(), false));
-}
-notes.forEach(note -> blocks.add(new Block.Paragraph(note)));
-blocks.add(new Block.Paragraph(("A is " + BundleText.key(compared.a()) + ". " + first.conditions()).strip()));
-blocks.add(new Block.Paragraph(("B is " + BundleText.key(compared.b()) + ". " + second.conditions()).strip()));
-int conditionsMax = hasEveryFigure ? Integer.MAX_VALUE : CONDITIONS_MAX;
-if (!compared.differences().isEmpty()) {
-blocks.add(new Block.Paragraph(differencesTitle(conditionsMax, "")));
-blocks.add(Block.Items.of(differences(conditionsMax)));
-}
-return MarkdownRenderer.fragment(blocks);
-}
+  /** Returns a table that can stand alone in a document, with the conditions of both runs. */
+  String markdown(boolean hasEveryFigure) {
+    BeforeAndAfter main = mainTable();
+    List<Block> blocks = new ArrayList<>();
+    List<String> notes = new ArrayList<>(remark());
+    if (hasEveryFigure || main.rows().isEmpty()) {
+      List<Row> rows = hasEveryFigure ? everyRow() : rankedForDisplay();
+      if (!rows.isEmpty()) {
+        blocks.add(byId(rows));
+      }
+      notes.addAll(footnotes(rows, true));
+    } else {
+      blocks.add(main.table());
+      notes.addAll(main.cautions());
+      notes.addAll(footnotes(main.rows(), false));
+    }
+    notes.forEach(note -> blocks.add(new Block.Paragraph(note)));
+    blocks.add(
+        new Block.Paragraph(
+            ("A is " + BundleText.key(compared.a()) + ". " + first.conditions()).strip()));
+    blocks.add(
+        new Block.Paragraph(
+            ("B is " + BundleText.key(compared.b()) + ". " + second.conditions()).strip()));
+    int conditionsMax = hasEveryFigure ? Integer.MAX_VALUE : CONDITIONS_MAX;
+    if (!compared.differences().isEmpty()) {
+      blocks.add(new Block.Paragraph(differencesTitle(conditionsMax, "")));
+      blocks.add(Block.Items.of(differences(conditionsMax)));
+    }
+    return MarkdownRenderer.fragment(blocks);
+  }
 
-private Table byId(List<Row> rows) {
-return new Table("", List.of(Table.Heading.text("Figure"), Table.Heading.number("A"), Table.Heading.number("B"), Table.Heading.text("B/A")),
-rows.stream().map(row -> Stream.of(name(row), first.text(row.a()), second.text(row.b()), ratio(row, "")))
-.map(cells -> new Table.Row("", cells.map(Table.Cell::of).toList())).toList());
-}
+  private Table byId(List<Row> rows) {
+    return new Table(
+        "",
+        List.of(
+            Table.Heading.text("Figure"),
+            Table.Heading.number("A"),
+            Table.Heading.number("B"),
+            Table.Heading.text("B/A")),
+        rows.stream()
+            .map(
+                row ->
+                    Stream.of(name(row), first.text(row.a()), second.text(row.b()), ratio(row, "")))
+            .map(cells -> new Table.Row("", cells.map(Table.Cell::of).toList()))
+            .toList());
+  }
 
-/** Returns the main table, or the largest changes if the main tables share no figure. */
-List<String> screen(int columns) {
-BeforeAndAfter main = mainTable();
+  /** Returns the main table, or the largest changes if the main tables share no figure. */
+  List<String> screen(int columns) {
+    BeforeAndAfter main = mainTable();
     if (main.rows().isEmpty()) {
       return largestChanges(columns);
     }
     List<String> lines = heading(CONDITIONS_MAX);
     lines.add("");
     lines.addAll(main.text());
-lines.addAll(main.cautions());
+    lines.addAll(main.cautions());
     lines.addAll(footnotes(main.rows(), false));
     lines.add("--all lists every figure, including those that only one run has.");
     return lines;
@@ -143,7 +157,7 @@ lines.addAll(main.cautions());
 
   /** Lists as many of the largest changes as fit on one screen after line wrapping. */
   private List<String> largestChanges(int columns) {
-List<Row> ranked = rankedForDisplay();
+    List<Row> ranked = rankedForDisplay();
     int total = everyRow().size();
     for (int shown = Math.min(ranked.size(), SCREEN_LINES); ; shown--) {
       List<String> lines = heading(CONDITIONS_MAX);
@@ -186,29 +200,30 @@ List<Row> ranked = rankedForDisplay();
   private List<String> heading(int conditionsMax) {
     List<String> lines =
         new ArrayList<>(List.of("A: " + name(compared.a()), "B: " + name(compared.b())));
-if (!compared.differences().isEmpty()) {
-lines.add(differencesTitle(conditionsMax, "; see --all"));
-}
-differences(conditionsMax).forEach(one -> lines.add("  " + one));
-lines.addAll(remark());
-return lines;
-}
+    if (!compared.differences().isEmpty()) {
+      lines.add(differencesTitle(conditionsMax, "; see --all"));
+    }
+    differences(conditionsMax).forEach(one -> lines.add("  " + one));
+    lines.addAll(remark());
+    return lines;
+  }
 
-private String differencesTitle(int conditionsMax, String hint) {
-int count = compared.differences().size();
-String part = count > conditionsMax ? " (" + conditionsMax + " of " + count + hint + ")" : "";
-return "Conditions that differ and may affect the ratios" + part + ":";
-}
+  private String differencesTitle(int conditionsMax, String hint) {
+    int count = compared.differences().size();
+    String part = count > conditionsMax ? " (" + conditionsMax + " of " + count + hint + ")" : "";
+    return "Conditions that differ and may affect the ratios" + part + ":";
+  }
 
-private List<String> differences(int conditionsMax) {
-return compared.differences().stream()
+  private List<String> differences(int conditionsMax) {
+    return compared.differences().stream()
         .sorted(
             Comparator.comparing((Difference one) -> !WORKLOAD.matcher(one.name()).matches())
                 .thenComparing(one -> !(one.isChosen() && one.isShared()))
                 .thenComparing(one -> !MAIN_CONDITION.matcher(one.name()).matches())
                 .thenComparing(one -> !one.isShared()))
         .limit(conditionsMax)
-        .map(Difference::text).toList();
+        .map(Difference::text)
+        .toList();
   }
 
   /** The notes say what concerns the compared figures, so the bundle's validity is left out. */
@@ -298,11 +313,13 @@ return compared.differences().stream()
   }
 
   /** Leaves out the withheld figures, unless the user named them by their ids. */
-private List<Row> rankedForDisplay() {
-return ranked().stream().filter(row -> compared.match() == Compared.Match.NAMED || !isWithheld(row)).toList();
-}
+  private List<Row> rankedForDisplay() {
+    return ranked().stream()
+        .filter(row -> compared.match() == Compared.Match.NAMED || !isWithheld(row))
+        .toList();
+  }
 
-private List<Row> ranked() {
+  private List<Row> ranked() {
     return switch (compared.match()) {
       case IDS -> ranked(compared.rows());
       case COUNTERPARTS -> ranked(compared.counterparts());
@@ -355,16 +372,22 @@ private List<Row> ranked() {
   private List<String> table(List<Row> rows) {
     TextTable table = new TextTable(Collections.nCopies(4, LEFT));
     for (Row row : rows) {
-table.add(List.of(name(row), "A " + first.text(row.a()), "B " + second.text(row.b()), ratio(row, "B/A ")));
-}
-return table.lines();
-}
+      table.add(
+          List.of(
+              name(row),
+              "A " + first.text(row.a()),
+              "B " + second.text(row.b()),
+              ratio(row, "B/A ")));
+    }
+    return table.lines();
+  }
 
-private String ratio(Row row, String label) {
-Double ratio = row.ratio();
-String without = factor(row).isEmpty() ? "units differ" : "";
-return (ratio == null ? without : label + String.format(Locale.ROOT, "%.3f", ratio)) + verdict(compared.pair().judge(row));
-}
+  private String ratio(Row row, String label) {
+    Double ratio = row.ratio();
+    String without = factor(row).isEmpty() ? "units differ" : "";
+    return (ratio == null ? without : label + String.format(Locale.ROOT, "%.3f", ratio))
+        + verdict(compared.pair().judge(row));
+  }
 
   /**
    * Returns the first figure's id, followed by as much of the second figure's id as is needed to

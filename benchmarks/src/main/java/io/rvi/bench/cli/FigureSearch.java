@@ -1,6 +1,5 @@
 package io.rvi.bench.cli;
 
-import java.io.File;
 import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleException;
@@ -13,6 +12,7 @@ import io.rvi.bench.report.FigureBasis;
 import io.rvi.bench.report.Metrics;
 import io.rvi.bench.report.StoredReport;
 import io.rvi.bench.upgrade.Upgrade;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -61,13 +61,15 @@ final class FigureSearch {
   }
 
   private final List<String> directories;
-private final List<String> typed;
+  private final List<String> typed;
   private final List<Pattern> words;
 
   /** Creates a search. Each search word must match the beginning of a word, ignoring case. */
   FigureSearch(List<String> arguments) {
     this.directories = arguments.stream().filter(FigureSearch::isBundleDirectory).toList();
-this.typed = arguments.stream().filter(argument -> !directories.contains(argument))
+    this.typed =
+        arguments.stream()
+            .filter(argument -> !directories.contains(argument))
             .flatMap(argument -> Stream.of(argument.split("\\s+", -1)))
             .filter(word -> !word.isEmpty())
             .toList();
@@ -77,9 +79,9 @@ this.typed = arguments.stream().filter(argument -> !directories.contains(argumen
             .toList();
   }
 
-private static boolean isBundleDirectory(String argument) {
-return new File(argument, "manifest.json").isFile();
-}
+  private static boolean isBundleDirectory(String argument) {
+    return new File(argument, "manifest.json").isFile();
+  }
 
   /**
    * Searches the current bundles, and each superseded one that a search word names. If nothing in
@@ -91,13 +93,15 @@ return new File(argument, "manifest.json").isFile();
   List<Match> in(BundleOptions options) throws BundleException, NoSuchBundleException {
     List<Match> matches = new ArrayList<>();
     if (!directories.isEmpty()) {
-for (String directory : directories) {
-Bundle bundle = options.findIntact(directory);
-addMatches(bundle, options.catalog().describe(bundle.directory()).name(), matches);
-}
-return matches.stream().sorted(BEST_FIRST).toList();
-}
-if (words.isEmpty()) { return matches; }
+      for (String directory : directories) {
+        Bundle bundle = options.findIntact(directory);
+        addMatches(bundle, options.catalog().describe(bundle.directory()).name(), matches);
+      }
+      return matches.stream().sorted(BEST_FIRST).toList();
+    }
+    if (words.isEmpty()) {
+      return matches;
+    }
     if (typed.contains(Catalog.LATEST)) {
       addMatches(options.findIntact(Catalog.LATEST), Catalog.LATEST, matches);
       return matches.stream().sorted(BEST_FIRST).toList();

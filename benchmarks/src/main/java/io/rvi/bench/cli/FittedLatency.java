@@ -66,7 +66,11 @@ record FittedLatency(
     Scenario scenario = given.scenario();
     Flush flush = Flush.valueOf(scenario.load().persistence().name());
     List<String> backends =
-        model.overheads().stream().map(one -> one.cell().backend()).filter(given.deployment()::includes).distinct().toList();
+        model.overheads().stream()
+            .map(one -> one.cell().backend())
+            .filter(given.deployment()::includes)
+            .distinct()
+            .toList();
     List<Row> rows = new ArrayList<>();
     List<Integer> unmeasured = new ArrayList<>();
     for (int replicas : given.replicas()) {

@@ -1,12 +1,12 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.figure.Digits;
 import static io.rvi.bench.report.TextTable.Align.LEFT;
 import static io.rvi.bench.report.TextTable.Align.RIGHT;
 
 import io.rvi.bench.config.OpenEnds.Figure;
 import io.rvi.bench.config.OpenEnds.Mark;
 import io.rvi.bench.config.OpenEnds.Relation;
+import io.rvi.bench.figure.Digits;
 import io.rvi.bench.figure.MeasuredSystem;
 import io.rvi.bench.model.Forecast;
 import io.rvi.bench.model.Protocol;
@@ -171,8 +171,17 @@ final class ForecastText {
     List<String> lines = new ArrayList<>();
     for (Forecast row : designs) {
       Double p99Ms = row.latency().p99Ms();
-      if (p99Ms == null ? !given.assumedLimits().contains(row.latency().tightest()) : p99Ms > limitMs) {
-        lines.add("- The waits of " + design(row) + " at n = " + row.replicas() + " exceed " + limit + ".");
+      if (p99Ms == null
+          ? !given.assumedLimits().contains(row.latency().tightest())
+          : p99Ms > limitMs) {
+        lines.add(
+            "- The waits of "
+                + design(row)
+                + " at n = "
+                + row.replicas()
+                + " exceed "
+                + limit
+                + ".");
       }
     }
     lines.add(

@@ -1,13 +1,11 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.run.RunConfigReader;
-import io.rvi.bench.config.RunKeys;
-import java.util.TreeMap;
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleException;
 import io.rvi.bench.bundle.NoSuchBundleException;
 import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.config.OpenEnds;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.UserPaths;
 import io.rvi.bench.figure.Validity;
 import io.rvi.bench.model.Forecast;
@@ -16,6 +14,7 @@ import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.QuorumKeys;
 import io.rvi.bench.predict.LatencyModel;
 import io.rvi.bench.predict.ScenarioFile;
+import io.rvi.bench.run.RunConfigReader;
 import io.rvi.bench.terminal.CliException;
 import io.rvi.bench.terminal.Context;
 import io.rvi.bench.terminal.ExitCode;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +94,8 @@ final class PredictCommand implements Callable<Integer> {
       List<Forecast> designs,
       List<Outlook> outlooks,
       List<OpenEnds.Mark> beyondQuantiles,
-      @Nullable FittedLatency fitted, @Nullable Double p99LimitMs) {}
+      @Nullable FittedLatency fitted,
+      @Nullable Double p99LimitMs) {}
 
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
@@ -125,7 +126,13 @@ final class PredictCommand implements Callable<Integer> {
           .ifPresent(quorums -> designs.add(Forecast.of(given.scenario(), quorums)));
     }
     List<OpenEnds.Mark> marks = OpenEnds.of(designs, given.scenario(), given.effective());
-    Double limitMs = given.deployment().value(RunKeys.P99_LIMIT).filter(limit -> !limit.isZero()).map(limit -> limit.toNanos() / 1e6).orElse(null);
+    Double limitMs =
+        given
+            .deployment()
+            .value(RunKeys.P99_LIMIT)
+            .filter(limit -> !limit.isZero())
+            .map(limit -> limit.toNanos() / 1e6)
+            .orElse(null);
     if (json) {
       Map<String, String> conditions = new TreeMap<>();
       given.effective().forEach((key, text) -> conditions.put(ScenarioFile.inJson(key), text));
@@ -138,7 +145,8 @@ final class PredictCommand implements Callable<Integer> {
               designs,
               outlooks,
               marks,
-              fitted, limitMs);
+              fitted,
+              limitMs);
       terminal.out().print(RunFiles.write(answer));
     } else {
       double lostInPowerLoss = outlooks.get(0).durability().lostInPowerLoss();

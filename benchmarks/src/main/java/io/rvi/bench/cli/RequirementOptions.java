@@ -1,32 +1,32 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.model.DelayDistribution;
-import io.rvi.spi.Setting;
-import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.config.RunKeys;
-import io.rvi.bench.review.Candidates;
-import io.rvi.bench.predict.Deployment;
-import java.util.function.BiConsumer;
-import java.util.Locale;
-import java.util.HashSet;
+import io.rvi.bench.host.FsyncDelay;
+import io.rvi.bench.model.DelayDistribution;
 import io.rvi.bench.model.Survival;
 import io.rvi.bench.model.Survival.PowerLoss;
 import io.rvi.bench.model.Survival.ZoneLoss;
 import io.rvi.bench.plan.Layouts;
+import io.rvi.bench.predict.Deployment;
+import io.rvi.bench.review.Candidates;
 import io.rvi.bench.review.Load;
 import io.rvi.bench.review.Requirements;
 import io.rvi.bench.terminal.CliException;
 import io.rvi.bench.terminal.ExitCode;
+import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,7 +40,8 @@ final class RequirementOptions {
   /** Matches a rate. Three decimal places are rejected, because 40.000 may mean forty thousand. */
   private static final Pattern RATE = Pattern.compile("\\d{1,10}(\\.\\d{1,2})?");
 
-  private static final Pattern DECIMAL_SIZE = Pattern.compile("(\\d{1,10}(?:\\.\\d{1,2})?) ?([kKMG])B");
+  private static final Pattern DECIMAL_SIZE =
+      Pattern.compile("(\\d{1,10}(?:\\.\\d{1,2})?) ?([kKMG])B");
 
   private static final int RECORD_BYTES_USUAL = 1 << 10;
   private static final int RECORD_BYTES_MAX = 1 << 30;
@@ -95,8 +96,7 @@ final class RequirementOptions {
   @Option(
       names = "--rate",
       paramLabel = "N",
-      description =
-          "The records that you write per second, or the bytes, such as 200MB/s.")
+      description = "The records that you write per second, or the bytes, such as 200MB/s.")
   private @Nullable String rate;
 
   @Option(
@@ -113,8 +113,9 @@ final class RequirementOptions {
   }
 
   /**
-   * Builds the requirements from the options, which override the file at {@code path}. If no option describes the network or asks to survive
-   * the loss of a zone, the number of zones is taken from {@code usual}.
+   * Builds the requirements from the options, which override the file at {@code path}. If no option
+   * describes the network or asks to survive the loss of a zone, the number of zones is taken from
+   * {@code usual}.
    */
   Requirements read(Requirements usual, Deployment file, String path) {
     if (replicas != null) {
@@ -156,7 +157,9 @@ final class RequirementOptions {
             Collections.max(powerLosses)),
         trips.get(0),
         fsync == null ? medianMs(file.fsync()) : millis("--fsync", fsync),
-        p99 == null ? file.value(RunKeys.P99_LIMIT).orElse(Duration.ZERO).toNanos() / 1e6 : millis("--p99", p99),
+        p99 == null
+            ? file.value(RunKeys.P99_LIMIT).orElse(Duration.ZERO).toNanos() / 1e6
+            : millis("--p99", p99),
         millis("--stall", stall),
         load(file),
         trips.get(1),
@@ -203,7 +206,8 @@ final class RequirementOptions {
   }
 
   private Load load(Deployment file) {
-    Optional<Integer> size = recordBytes == null ? recordBytes(file) : Optional.of(bytes(recordBytes));
+    Optional<Integer> size =
+        recordBytes == null ? recordBytes(file) : Optional.of(bytes(recordBytes));
     int bytes = size.orElse(RECORD_BYTES_USUAL);
     if (rate != null) {
       return new Load(recordsPerSecond(rate, bytes), bytes);
@@ -222,7 +226,8 @@ final class RequirementOptions {
   private static Optional<Integer> recordBytes(Deployment file) {
     Optional<List<Integer>> sizes = file.value(RunKeys.RECORD_BYTES);
     if (sizes.filter(all -> all.size() > 1).isPresent()) {
-      throw file.refusal(RunKeys.RECORD_BYTES, "a review takes one size; choose it with --record-bytes");
+      throw file.refusal(
+          RunKeys.RECORD_BYTES, "a review takes one size; choose it with --record-bytes");
     }
     return sizes.map(all -> all.get(0));
   }
@@ -237,7 +242,8 @@ final class RequirementOptions {
     }
     if (records <= 0) {
       throw usage(
-          "--rate must be a number of records per second, such as 40000 or 0.5, or of bytes, such as 200MB/s", text);
+          "--rate must be a number of records per second, such as 40000 or 0.5, or of bytes, such as 200MB/s",
+          text);
     }
     return records;
   }
@@ -253,7 +259,10 @@ final class RequirementOptions {
     return (int) Math.round(bytes);
   }
 
-  /** Reads a size in binary units, or in the decimal ones of a review's costs. Returns 0 if it is neither. */
+  /**
+   * Reads a size in binary units, or in the decimal ones of a review's costs. Returns 0 if it is
+   * neither.
+   */
   private static double size(String text) {
     Matcher decimal = DECIMAL_SIZE.matcher(text);
     if (decimal.matches()) {

@@ -1,7 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.config.RunKeys;
-import io.rvi.bench.predict.Deployment;
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleException;
 import io.rvi.bench.bundle.Catalog;
@@ -11,8 +9,10 @@ import io.rvi.bench.bundle.NoSuchBundleException;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.figure.Severity;
 import io.rvi.bench.figure.Validity;
+import io.rvi.bench.predict.Deployment;
 import io.rvi.bench.render.Sentence;
 import io.rvi.bench.render.TextRenderer;
 import io.rvi.bench.review.Answer;

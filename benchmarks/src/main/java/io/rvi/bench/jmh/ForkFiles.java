@@ -1,10 +1,9 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.config.CellKeys;
-import java.util.Optional;
 import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.experiment.jmh.Losses;
 import io.rvi.bench.lab.Lab;
@@ -19,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,18 +1,18 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.spi.SettingType;
-import io.rvi.bench.plan.Workload;
-import io.rvi.bench.link.Delay;
-import java.util.Collections;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.link.Delay;
 import io.rvi.bench.load.WarmUpLimits;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.LoadScope;
 import io.rvi.bench.plan.LoadSpec;
 import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Workload;
 import io.rvi.bench.run.Planner;
 import io.rvi.bench.trial.Slicing;
+import io.rvi.spi.SettingType;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,14 +35,16 @@ public final class InterleavedPlan {
    *
    * @param linkDelay the one-way delay between the nodes
    */
-  public record Load(int ratePerSecond, int seconds, Workload workload, Optional<String> linkDelay) {}
+  public record Load(
+      int ratePerSecond, int seconds, Workload workload, Optional<String> linkDelay) {}
 
   /** The launcher estimates a fork from the same plan that the fork runs. */
   public static Plan of(List<Cell> cells, Load load, int warmUpSeconds, long seed) {
     WarmUpLimits limits = JmhWarmUp.limits(warmUpSeconds);
     boolean isAutomatic = warmUpSeconds == JmhWarmUp.AUTOMATIC;
     int rounds = rounds(load.ratePerSecond, load.seconds);
-    Duration overLinks = load.linkDelay.map(Delay::parse).map(Slicing::leadIn).orElse(Duration.ZERO);
+    Duration overLinks =
+        load.linkDelay.map(Delay::parse).map(Slicing::leadIn).orElse(Duration.ZERO);
     Duration leadIn =
         isAutomatic
             ? Collections.max(List.of(SLICE_LEAD_IN, overLinks)).multipliedBy(rounds)

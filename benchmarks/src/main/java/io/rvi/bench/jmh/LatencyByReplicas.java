@@ -1,15 +1,15 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.finding.LoadFinding;
-import io.rvi.bench.plan.Workload;
 import io.rvi.bench.config.FlushChoices;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.experiment.jmh.TrialScores;
 import io.rvi.bench.finding.CellFinding;
 import io.rvi.bench.finding.Findings;
+import io.rvi.bench.finding.LoadFinding;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,8 +38,8 @@ import org.openjdk.jmh.annotations.Warmup;
  * with fsync, are {@code isr.n3.group.p50}, {@code isr.n3.group.p99}, the baseline's {@code
  * isr.n3.group.floor.p50} and {@code isr.n3.group.floor.p99}, and the paired ratios {@code
  * raft.n3.group.p50.against-isr} and {@code raft.n3.group.p50.against-isr-flush-none}. If only one
- * flush class is measured, the names omit it, as in {@code isr.n3.p50}. A design that
- * misses the rate has {@code mark.isr.n3.p50.saturated} instead.
+ * flush class is measured, the names omit it, as in {@code isr.n3.p50}. A design that misses the
+ * rate has {@code mark.isr.n3.p50.saturated} instead.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p
  * backend=isr,raft -p replicas=1,3,5}
@@ -64,7 +64,8 @@ public class LatencyByReplicas {
 
   /** Runs one repetition on fresh clusters, and throws if any load failed. */
   @Benchmark
-  public Findings trial(Loads loads, LayoutParams layout, WarmUpParams warmUp, TrialRun run) throws Exception {
+  public Findings trial(Loads loads, LayoutParams layout, WarmUpParams warmUp, TrialRun run)
+      throws Exception {
     // Use a random seed, because forks must not all use the same order and a fork does not know its
     // own number. The plan records the seed.
     long seed = ThreadLocalRandom.current().nextInt();

@@ -84,28 +84,36 @@ final class CompareCommandTest {
   }
 
   @Test
-void shouldPrintTheMainTableInMarkdownWithTheConditionsOfBothRuns() {
-Path loopback = Checkout.bundle("20270103T150346Z-7c4105a0");
-Path delayed = Checkout.bundle("20270105T075009Z-b37340be");
+  void shouldPrintTheMainTableInMarkdownWithTheConditionsOfBothRuns() {
+    Path loopback = Checkout.bundle("20270103T150346Z-7c4105a0");
+    Path delayed = Checkout.bundle("20270105T075009Z-b37340be");
 
-assertThat(rvi.run(0, "compare", delayed, loopback, "--style", "markdown"))
-.startsWith("|")
-.containsSubsequence("| Median latency", "A is rvi:e152dd4289df", "a simulated round trip of 1ms", "B is rvi:60e9d21def80", "loopback network", "Conditions that differ")
-.doesNotContain("Baseline", "payload byte", "--all");
-}
+    assertThat(rvi.run(0, "compare", delayed, loopback, "--style", "markdown"))
+        .startsWith("|")
+        .containsSubsequence(
+            "| Median latency",
+            "A is rvi:e152dd4289df",
+            "a simulated round trip of 1ms",
+            "B is rvi:60e9d21def80",
+            "loopback network",
+            "Conditions that differ")
+        .doesNotContain("Baseline", "payload byte", "--all");
+  }
 
-@Test
-void shouldPrintFiguresOutsideTheMainTableInMarkdownAndRefuseOtherStyles() throws IOException {
-Path a = bundle("1", Map.of("up", 10));
-Path b = bundle("1", Map.of("up", 20));
+  @Test
+  void shouldPrintFiguresOutsideTheMainTableInMarkdownAndRefuseOtherStyles() throws IOException {
+    Path a = bundle("1", Map.of("up", 10));
+    Path b = bundle("1", Map.of("up", 20));
 
-assertThat(rvi.run(0, "compare", a, b, "--style", "markdown")).containsPattern("/up \\| 10.* \\| 20.* \\| 2.000");
-rvi.run(2, "compare", a, b, "--style", "bibtex");
-assertThat(rvi.errors()).contains("--style must be text or markdown");
-rvi.run(2, "compare", a, b, "--style", "markdown", "--json");
-}
+    assertThat(rvi.run(0, "compare", a, b, "--style", "markdown"))
+        .containsPattern("/up \\| 10.* \\| 20.* \\| 2.000");
+    rvi.run(2, "compare", a, b, "--style", "bibtex");
+    assertThat(rvi.errors()).contains("--style must be text or markdown");
+    rvi.run(2, "compare", a, b, "--style", "markdown", "--json");
+  }
 
-@Test void shouldRankSharedResultsByRelativeChangeAndKeepTheRestForAll() throws IOException {
+  @Test
+  void shouldRankSharedResultsByRelativeChangeAndKeepTheRestForAll() throws IOException {
     Path a =
         bundle(
             "1",

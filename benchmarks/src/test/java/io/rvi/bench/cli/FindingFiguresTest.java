@@ -76,11 +76,14 @@ final class FindingFiguresTest {
   }
 
   @Test
-void shouldSearchABundleThatIsGivenByItsDirectory() {
-assertThat(rvi(0, "show", zones.directory().toString(), "p99")).contains(key(zones) + "#" + ZONED).doesNotContain(key(standard), SHARED);
-}
+  void shouldSearchABundleThatIsGivenByItsDirectory() {
+    assertThat(rvi(0, "show", zones.directory().toString(), "p99"))
+        .contains(key(zones) + "#" + ZONED)
+        .doesNotContain(key(standard), SHARED);
+  }
 
-@Test void shouldAcceptANameInCommandsThatRead() {
+  @Test
+  void shouldAcceptANameInCommandsThatRead() {
     assertThat(rvi(0, "show", "three-zones")).startsWith(zones.id());
 
     assertThat(rvi(0, "cite", "three-zones#" + SHARED)).contains(key(zones) + "#" + SHARED);

@@ -1,6 +1,5 @@
 package io.rvi.bench.cli;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.lab.Lab;
@@ -10,6 +9,7 @@ import io.rvi.bench.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,11 +40,19 @@ final class HelpTest {
   @Test
   void shouldListEveryCommandOnceAndTheMainOnesFirst() {
     List<String> lines = Typed.rvi("--help").out().lines().toList();
-List<String> main = lines.stream().filter(line -> line.matches("  [a-z].*")).map(line -> line.strip().split(" ", 2)[0]).toList();
-Stream<String> others = lines.stream().filter(line -> line.matches("  [A-Z][a-z ]+: .*")).flatMap(line -> Stream.of(line.split(": +", 2)[1].split(", ", -1)));
+    List<String> main =
+        lines.stream()
+            .filter(line -> line.matches("  [a-z].*"))
+            .map(line -> line.strip().split(" ", 2)[0])
+            .toList();
+    Stream<String> others =
+        lines.stream()
+            .filter(line -> line.matches("  [A-Z][a-z ]+: .*"))
+            .flatMap(line -> Stream.of(line.split(": +", 2)[1].split(", ", -1)));
 
-assertThat(main).containsExactly("jmh", "run", "plan", "cite", "compare", "review");
-assertThat(Stream.concat(main.stream(), others)).containsExactlyInAnyOrderElementsOf(commands());
+    assertThat(main).containsExactly("jmh", "run", "plan", "cite", "compare", "review");
+    assertThat(Stream.concat(main.stream(), others))
+        .containsExactlyInAnyOrderElementsOf(commands());
   }
 
   @Test

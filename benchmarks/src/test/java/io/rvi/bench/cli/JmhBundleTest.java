@@ -1,20 +1,20 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.figure.CitedFigure;
-import java.util.stream.Collectors;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.Json;
+import io.rvi.bench.figure.CitedFigure;
 import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.testing.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

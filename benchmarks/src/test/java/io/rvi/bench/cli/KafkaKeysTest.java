@@ -1,8 +1,7 @@
 package io.rvi.bench.cli;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.rvi.bench.run.Experiments;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.bundle.RecordedSettings;
 import io.rvi.bench.config.ConfigException;
@@ -12,6 +11,7 @@ import io.rvi.bench.config.KeyNames;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.SettingPhrases;
+import io.rvi.bench.run.Experiments;
 import io.rvi.bench.run.PlanDraft;
 import io.rvi.bench.run.RunConfigReader;
 import io.rvi.bench.terminal.ExitCode;
@@ -262,8 +262,7 @@ final class KafkaKeysTest {
         keys.removeAll(names(loader, other));
       }
       KeyNames own = KeyNames.of(kafka);
-      keys.removeIf(
-          key -> own.find(key).isPresent() || KeyHints.hasAdvice(key));
+      keys.removeIf(key -> own.find(key).isPresent() || KeyHints.hasAdvice(key));
       return keys;
     } finally {
       thread.setContextClassLoader(before);

@@ -1,11 +1,11 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.config.Problems;
-import io.rvi.bench.config.Origin;
-import io.rvi.bench.config.Input;
-import io.rvi.bench.config.CellKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.config.CellKeys;
+import io.rvi.bench.config.Input;
+import io.rvi.bench.config.Origin;
+import io.rvi.bench.config.Problems;
 import io.rvi.bench.docs.Page;
 import io.rvi.bench.os.ChildJvm;
 import io.rvi.reference.common.BackendJars;
@@ -168,7 +168,9 @@ final class ReleasedManualTest {
   private Map<String, String> lookUpKeys() throws IOException {
     Set<String> today = keys(Page.ROOT);
     return keys(root).stream()
-        .collect(Collectors.toMap(key -> "key " + key, key -> today.contains(readAs(key)) ? "" : "gone"));
+        .collect(
+            Collectors.toMap(
+                key -> "key " + key, key -> today.contains(readAs(key)) ? "" : "gone"));
   }
 
   private static String readAs(String key) {

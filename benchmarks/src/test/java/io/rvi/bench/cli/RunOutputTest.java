@@ -108,7 +108,8 @@ final class RunOutputTest {
     assertThat(rvi("show", "--json", id)).contains("\"NOT_STEADY\"");
     String shown = rvi("show", bundle.id());
     assertThat(shown).contains(" ms*", "NOT STEADY").doesNotContain("G1");
-    assertThat(rvi("show", "--all", bundle.id())).contains("Crashes survived", "Times are cold", "G1 for latencies");
+    assertThat(rvi("show", "--all", bundle.id()))
+        .contains("Crashes survived", "Times are cold", "G1 for latencies");
     assertThat(rvi("cite", "latest"))
         .startsWith("|")
         .contains("| Median latency", "did not reach a steady state", "Conditions: ")

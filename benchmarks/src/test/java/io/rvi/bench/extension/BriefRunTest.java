@@ -124,8 +124,9 @@ final class BriefRunTest {
     String key = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi.run(0, "cite " + key))
         .containsPattern("\\| Longest gap without a failure \\| 3 \\| [\\d.]+ ms\\S*† \\|")
-        .contains("| Median latency", "crashes simulated in one JVM", "† Not citable").doesNotContain("Baseline");
-assertThat(rvi.run(0, "cite --all " + key)).contains("| Baseline");
+        .contains("| Median latency", "crashes simulated in one JVM", "† Not citable")
+        .doesNotContain("Baseline");
+    assertThat(rvi.run(0, "cite --all " + key)).contains("| Baseline");
     assertThat(rvi.run(0, "cite " + key + "#outage/" + CELL + "/leader-kill"))
         .contains("nodes halted in one JVM", "preview (do not cite)");
     assertThat(rvi.run(0, "cite " + key + "#tolerance/" + CELL + "/writes-resume.measured"))

@@ -29,7 +29,9 @@ final class LatencyByReplicasTest {
     TrialRun run = new TrialRun();
     run.rawDir = temp.resolve("raw").toString();
     FutureTask<Findings> trial =
-        new FutureTask<>(() -> new LatencyByReplicas().trial(loads, new LayoutParams(), new WarmUpParams(), run));
+        new FutureTask<>(
+            () ->
+                new LatencyByReplicas().trial(loads, new LayoutParams(), new WarmUpParams(), run));
     new Thread(trial, "trial").start();
 
     Waits.until("a node with lower thresholds", () -> hasNodeWithLowerThresholds(temp));

@@ -1,6 +1,5 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.review.Candidates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.bundle.Catalog;
@@ -10,6 +9,7 @@ import io.rvi.bench.model.Survival;
 import io.rvi.bench.model.Survival.PowerLoss;
 import io.rvi.bench.model.Survival.ZoneLoss;
 import io.rvi.bench.render.Sentence;
+import io.rvi.bench.review.Candidates;
 import io.rvi.bench.review.Load;
 import io.rvi.bench.review.Requirements;
 import io.rvi.bench.review.Review;
@@ -168,7 +168,8 @@ final class ReviewPropertiesTest {
             new Load(2_000, 200),
             new Load(12_000, 200),
             new Load(40_000, 200)),
-        zones > 2 ? pick(random, 0.0, 0.0, 60.0) : 0, Candidates.ANY);
+        zones > 2 ? pick(random, 0.0, 0.0, 60.0) : 0,
+        Candidates.ANY);
   }
 
   @SafeVarargs

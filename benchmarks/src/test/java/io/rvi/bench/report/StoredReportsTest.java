@@ -152,7 +152,8 @@ final class StoredReportsTest {
         .contains("Crashes survived", "Disk losses survived");
     assertThat(failures.select("figure").eachAttr("id")).containsExactly("tolerance", "outage");
     assertThat(Samples.values(latency, "Median latency (")).containsExactly("0.342 ms", "0.798 ms");
-    assertThat(latency.select("figure").eachAttr("id")).containsExactly("designs", "latency-by-replicas");
+    assertThat(latency.select("figure").eachAttr("id"))
+        .containsExactly("designs", "latency-by-replicas");
   }
 
   @ParameterizedTest

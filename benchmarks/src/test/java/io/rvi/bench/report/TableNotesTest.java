@@ -105,8 +105,9 @@ final class TableNotesTest {
                   .flatMap(row -> row.subList(1, row.size() - 1).stream())
                   .flatMap(cell -> VALUE.matcher(cell).results().map(MatchResult::group));
 
-          assertThat(values.filter(notes::contains)).as(name).isEmpty(); });
-assertThat(table("failures")).containsPattern(VALUE);
+          assertThat(values.filter(notes::contains)).as(name).isEmpty();
+        });
+    assertThat(table("failures")).containsPattern(VALUE);
   }
 
   @Test
@@ -168,13 +169,17 @@ assertThat(table("failures")).containsPattern(VALUE);
   }
 
   @Test
-void shouldNameTheNetworkAndLeaveOutWhatNobodyAskedFor() {
-assertThat(TABLES).allSatisfy((name, text) -> assertThat(text).as(name)
-.containsPattern("loopback network|a simulated round trip of")
-.doesNotContain("Baseline", "per payload byte", "G1"));
-}
+  void shouldNameTheNetworkAndLeaveOutWhatNobodyAskedFor() {
+    assertThat(TABLES)
+        .allSatisfy(
+            (name, text) ->
+                assertThat(text)
+                    .as(name)
+                    .containsPattern("loopback network|a simulated round trip of")
+                    .doesNotContain("Baseline", "per payload byte", "G1"));
+  }
 
-private static List<List<String>> rows(String text) {
+  private static List<List<String>> rows(String text) {
     return text.lines()
         .filter(line -> line.startsWith("|"))
         .map(line -> List.of(line.substring(2, line.length() - 2).split(" \\| ", -1)))

@@ -35,7 +35,8 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
    */
   public static final int FORKS_FOR_INTERVAL = 10;
 
-  public static final String RATE_MISSED = "the rate was missed: the figure would be of a growing queue";
+  public static final String RATE_MISSED =
+      "the rate was missed: the figure would be of a growing queue";
 
   /** The fewest repetitions whose range contains the true median with 95% confidence. */
   public static final int FORKS_FOR_RANKS = 6;
@@ -110,9 +111,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   public Figure percentile(List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
     if (loads.stream().anyMatch(LoadFinding::saturated)) {
       boolean wasRefused = loads.stream().anyMatch(load -> load.openLoopRefusal().isPresent());
-      return Figure.missing(
-              "ms",
-              wasRefused ? REFUSED : RATE_MISSED)
+      return Figure.missing("ms", wasRefused ? REFUSED : RATE_MISSED)
           .withMarks(marksFigures ? List.of(Mark.SATURATED) : List.of());
     }
     List<Percentile> percentiles = loads.stream().map(which).toList();

@@ -1,9 +1,9 @@
 package io.rvi.bench.config;
 
-import io.rvi.spi.SettingException;
-import io.rvi.bench.link.RoundTrip;
 import io.rvi.bench.link.Delay;
+import io.rvi.bench.link.RoundTrip;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.List;

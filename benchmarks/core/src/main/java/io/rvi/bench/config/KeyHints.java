@@ -31,9 +31,9 @@ public final class KeyHints {
   public static final String FLUSH_VALUES = "group to run with fsync, or none to run without it";
 
   /**
-   * The names that Kafka, the OpenMessaging Benchmark and common usage have for rvi's keys. They are
-   * not accepted as aliases, because their meanings differ slightly. For example, {@code batch.size}
-   * counts record headers.
+   * The names that Kafka, the OpenMessaging Benchmark and common usage have for rvi's keys. They
+   * are not accepted as aliases, because their meanings differ slightly. For example, {@code
+   * batch.size} counts record headers.
    */
   private static final List<Synonym> SYNONYMS =
       List.of(
@@ -45,8 +45,7 @@ public final class KeyHints {
           new Synonym("batchsize", "batchBytes"),
           new Synonym("buffermemory", "pendingBytes"),
           new Synonym("maxinflightrequestsperconnection", "inFlight"),
-          new Synonym(
-              "deliverytimeoutms", "request.deadline"),
+          new Synonym("deliverytimeoutms", "request.deadline"),
           new Synonym(
               "(log)?flush(interval)?messages",
               "flush",
@@ -175,8 +174,7 @@ public final class KeyHints {
         keys.stream()
             .filter(
                 key ->
-                    !typed.contains(".")
-                        || words.stream().allMatch(word -> resembles(word, key)))
+                    !typed.contains(".") || words.stream().allMatch(word -> resembles(word, key)))
             .toList());
   }
 

@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  *
  * <p>{@code partitionsPerTopic}, {@code producersPerTopic} and {@code consumerPerSubscription} set
  * {@code partitions}, {@code producers} and {@code consumers}. {@code messageSize} sets {@code
- * recordBytes}, and {@code producerRate} sets {@code ratePerSecond} unless it is below 1 or too high.
- * {@code testDurationMinutes} sets {@code duration}, and {@code warmupDurationMinutes} sets {@code
- * warmup}, which replaces the automatic warm-up.
+ * recordBytes}, and {@code producerRate} sets {@code ratePerSecond} unless it is below 1 or too
+ * high. {@code testDurationMinutes} sets {@code duration}, and {@code warmupDurationMinutes} sets
+ * {@code warmup}, which replaces the automatic warm-up.
  *
  * <p>The file's topics are merged into one topic, and its subscriptions into one consumer group.
  * The counts are capped at the limits of their keys. For an experiment that keeps data for each
@@ -106,7 +106,8 @@ final class WorkloadFile {
               + (PARTITIONS + " and " + RATE + "; give a file of rvi's own keys with -c"));
     }
     mapLayout(partitions);
-    number(SIZE, RunKeys.RECORD_BYTES).ifPresent(bytes -> set(RunKeys.RECORD_BYTES, SIZE, bytes + "B"));
+    number(SIZE, RunKeys.RECORD_BYTES)
+        .ifPresent(bytes -> set(RunKeys.RECORD_BYTES, SIZE, bytes + "B"));
     number(RATE, RunKeys.RATE_PER_SECOND).ifPresent(rate -> mapRate(rate, rateMax));
     number(DURATION, RunKeys.DURATION)
         .ifPresent(
@@ -193,7 +194,9 @@ final class WorkloadFile {
    * independently, so one topic can replace several.
    */
   private void mapLayout(int otherwise) {
-    long topics = number(TOPICS, WorkloadKeys.PARTITIONS, WorkloadKeys.PRODUCERS, WorkloadKeys.CONSUMERS).orElse(1);
+    long topics =
+        number(TOPICS, WorkloadKeys.PARTITIONS, WorkloadKeys.PRODUCERS, WorkloadKeys.CONSUMERS)
+            .orElse(1);
     if (topics > 1) {
       note(
           TOPICS,
@@ -300,11 +303,12 @@ final class WorkloadFile {
     if (!fields.containsKey(field)) {
       return OptionalLong.empty();
     }
-    int min = switch (field) {
-      case TOPICS -> 1;
-      case RATE -> Integer.MIN_VALUE;
-      default -> 0;
-    };
+    int min =
+        switch (field) {
+          case TOPICS -> 1;
+          case RATE -> Integer.MIN_VALUE;
+          default -> 0;
+        };
     Setting<Integer> setting =
         new Setting<>(
             field, SettingType.INT, "1", "", n -> n < min ? "must be at least " + min : "");

@@ -1,13 +1,13 @@
 package io.rvi.bench.render;
 
-import org.jspecify.annotations.Nullable;
-import java.awt.geom.Line2D;
 import io.rvi.bench.figure.CitedFigure;
+import java.awt.geom.Line2D;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Groups of horizontal bars on one linear scale, each with its name and value. */
 public final class BarPlot extends Plot {
@@ -19,9 +19,9 @@ public final class BarPlot extends Plot {
 
   private final String axis;
   private final List<Bar> bars = new ArrayList<>();
-private @Nullable Limit limit;
+  private @Nullable Limit limit;
 
-private record Limit(double value, String name) {}
+  private record Limit(double value, String name) {}
 
   /**
    * One bar.
@@ -49,11 +49,11 @@ private record Limit(double value, String name) {}
   }
 
   /** Draws a named line through all bars, and extends the axis to it. */
-public void limit(double value, String name) {
-limit = new Limit(value, name);
-}
+  public void limit(double value, String name) {
+    limit = new Limit(value, name);
+  }
 
-/** Adds a bar. Groups appear in the order in which they are first named. */
+  /** Adds a bar. Groups appear in the order in which they are first named. */
   public void add(Bar bar) {
     bars.add(bar);
   }
@@ -111,15 +111,23 @@ limit = new Limit(value, name);
       length = canvas.width - Canvas.MARGIN - GAP - left;
       boolean isCount = bars.stream().allMatch(bar -> bar.length() == Math.rint(bar.length()));
       int steps = Math.max(2, Math.min(5, (int) (length / TICK_WIDTH)));
-      scale = Scale.linear(Math.max(most(Bar::end), limit == null ? 0 : limit.value()), isCount, steps);
+      scale =
+          Scale.linear(Math.max(most(Bar::end), limit == null ? 0 : limit.value()), isCount, steps);
     }
 
     void draw() {
-if (limit != null) {
-double x = x(limit.value());
-canvas.shapes("ink").text(Font.STRONG, x, canvas.grow(Font.STRONG.height()) + 6, x > left + length / 2 ? "end" : "start", limit.name());
-}
-bars.stream().map(Bar::group).distinct().forEach(this::group);
+      if (limit != null) {
+        double x = x(limit.value());
+        canvas
+            .shapes("ink")
+            .text(
+                Font.STRONG,
+                x,
+                canvas.grow(Font.STRONG.height()) + 6,
+                x > left + length / 2 ? "end" : "start",
+                limit.name());
+      }
+      bars.stream().map(Bar::group).distinct().forEach(this::group);
       int y = canvas.grow(52) + 6;
       Shapes shapes = canvas.shapes("soft");
       shapes.rule(left, y, left + length, y);
@@ -135,13 +143,15 @@ bars.stream().map(Bar::group).distinct().forEach(this::group);
       canvas.shapes("line").rule(Canvas.MARGIN, top - 5, canvas.width - Canvas.MARGIN, top - 5);
       canvas.paragraph("ink", Font.STRONG, title);
       int first = canvas.grow(0);
-bars.stream().filter(bar -> bar.group().equals(title)).forEach(this::bar);
-if (limit != null) {
-// The line is interrupted where it would cross a group's title.
-double x = x(limit.value());
-boolean crossesTitle = x < Canvas.MARGIN + Font.STRONG.width(title) + GAP;
-canvas.shapes("ink").line(new Line2D.Double(x, crossesTitle ? first : top - GAP, x, canvas.grow(0)), 1);
-}
+      bars.stream().filter(bar -> bar.group().equals(title)).forEach(this::bar);
+      if (limit != null) {
+        // The line is interrupted where it would cross a group's title.
+        double x = x(limit.value());
+        boolean crossesTitle = x < Canvas.MARGIN + Font.STRONG.width(title) + GAP;
+        canvas
+            .shapes("ink")
+            .line(new Line2D.Double(x, crossesTitle ? first : top - GAP, x, canvas.grow(0)), 1);
+      }
     }
 
     private void bar(Bar bar) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 enum ChartKind {
   DESIGNS("How do the designs compare?", Setup.LOAD),
-TOLERANCE("How many crashes does a cluster survive?", Setup.FAILURES),
+  TOLERANCE("How many crashes does a cluster survive?", Setup.FAILURES),
   DATA_LOSS("Were acknowledged records lost?", Setup.OWN),
   OUTAGE("How long do writes stall?", Setup.FAILURES),
   DEPENDENCY("What if ZooKeeper is down?", Setup.FAILURES),
@@ -60,8 +60,7 @@ TOLERANCE("How many crashes does a cluster survive?", Setup.FAILURES),
         case LOAD -> ConditionsText.join(run.workload(), run.oneJvm());
         case PAUSED_LOAD -> ConditionsText.join(LOAD.inWords(run), run.pauses("deploymentPause"));
         case FAILURES -> run.detection();
-        case FAILURES_UNDER_LOAD ->
-            ConditionsText.join(run.workload(), run.detection());
+        case FAILURES_UNDER_LOAD -> ConditionsText.join(run.workload(), run.detection());
         case PAUSES -> run.pauses("detectionPause");
       };
     }

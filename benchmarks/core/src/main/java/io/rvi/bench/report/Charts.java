@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Makes a chart of each {@link ChartKind} for which a run has figures. */
 record Charts(ReportData data, Readings run) {
   /** More designs than this do not fit on a page, so only the usual replica counts are drawn. */
-private static final int DESIGNS_MAX = 12;
+  private static final int DESIGNS_MAX = 12;
 
-static List<Block.Answer> of(ReportData data) {
+  static List<Block.Answer> of(ReportData data) {
     Charts charts = new Charts(data, Readings.of(data));
     return Stream.concat(
             Stream.of(ChartKind.values()).flatMap(topic -> charts.answer(topic).stream()),
@@ -40,7 +40,7 @@ static List<Block.Answer> of(ReportData data) {
 
   private Optional<Block.Answer> answer(ChartKind topic) {
     ChartKind.Across across = topic.across;
-    
+
     List<Reading> all =
         Metrics.ALL.stream()
             .filter(metric -> metric.topics.contains(topic))
@@ -54,7 +54,10 @@ static List<Block.Answer> of(ReportData data) {
     boolean hasCurves =
         across != null
             && readings.stream().map(one -> across.point(one).x()).distinct().count() > 1;
-    Plot plot = topic == ChartKind.DESIGNS ? new DesignChart(run, series()).plot(readings) : across != null && hasCurves ? lines(readings, across) : bars(readings, across);
+    Plot plot =
+        topic == ChartKind.DESIGNS
+            ? new DesignChart(run, series()).plot(readings)
+            : across != null && hasCurves ? lines(readings, across) : bars(readings, across);
     ConditionsText setup = new ConditionsText(data);
     List<String> loads = readings.stream().map(one -> run.load(one.figure())).distinct().toList();
     String conditions =
@@ -71,13 +74,13 @@ static List<Block.Answer> of(ReportData data) {
   }
 
   private int sizesMax(ChartKind topic) {
-if (topic == ChartKind.DESIGNS) {
-return run.designs().size() > DESIGNS_MAX ? 2 : Integer.MAX_VALUE;
-}
-return topic.across == ChartKind.Across.REPLICAS ? Integer.MAX_VALUE : 1;
-}
+    if (topic == ChartKind.DESIGNS) {
+      return run.designs().size() > DESIGNS_MAX ? 2 : Integer.MAX_VALUE;
+    }
+    return topic.across == ChartKind.Across.REPLICAS ? Integer.MAX_VALUE : 1;
+  }
 
-/** Names the designs that lack a value which the chart has for another design. */
+  /** Names the designs that lack a value which the chart has for another design. */
   private String missedRates(List<Reading> readings) {
     String names =
         Sentence.names(

@@ -51,9 +51,10 @@ public record ConditionsText(ReportData data) {
     return data.conditions().environment();
   }
 
-private NodeNetwork network() {
-return new NodeNetwork(environment().nodes(), settings().roundTrip(), environment().linkOverhead());
-}
+  private NodeNetwork network() {
+    return new NodeNetwork(
+        environment().nodes(), settings().roundTrip(), environment().linkOverhead());
+  }
 
   /** The run's simulated disk; empty if it measured the real one. */
   public String simulatedDisk() {
@@ -87,20 +88,25 @@ return new NodeNetwork(environment().nodes(), settings().roundTrip(), environmen
     return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
   }
 
-/** The conditions that apply to every figure of a table. */
-String ofRun(List<CitedFigure> figures) {
+  /** The conditions that apply to every figure of a table. */
+  String ofRun(List<CitedFigure> figures) {
     // A run on existing clusters has no table rows, so the record size comes from its conditions.
     String records =
         data.table().rows().isEmpty()
             ? settings().text("recordBytes").map(size -> size + " records").orElse("")
             : records(data.table().rows(), false);
-    return join(host(network().of(figures)), fsync(data.table().rows()), records); }
+    return join(host(network().of(figures)), fsync(data.table().rows()), records);
+  }
 
-/** The fsync that the run measured, which includes a simulated delay. */
-private String fsync(List<Row> rows) {
-boolean syncs = rows.stream().anyMatch(row -> !row.flush().equals("none"));
-return environment().fsync().filter(time -> syncs).map(time -> "median fsync " + micros(time)).orElse("");
-}
+  /** The fsync that the run measured, which includes a simulated delay. */
+  private String fsync(List<Row> rows) {
+    boolean syncs = rows.stream().anyMatch(row -> !row.flush().equals("none"));
+    return environment()
+        .fsync()
+        .filter(time -> syncs)
+        .map(time -> "median fsync " + micros(time))
+        .orElse("");
+  }
 
   /**
    * Describes the pause length that a configuration key sets. Returns an empty string if the key is
@@ -132,7 +138,8 @@ return environment().fsync().filter(time -> syncs).map(time -> "median fsync " +
 
   private String host(String network) {
     String disk = simulatedDisk();
-    return join(machines(), network, disk.isEmpty() && placement().isEmpty() ? disk(environment()) : disk);
+    return join(
+        machines(), network, disk.isEmpty() && placement().isEmpty() ? disk(environment()) : disk);
   }
 
   /** Says where the nodes ran, such as {@code one host with 2 CPUs}. */
@@ -211,7 +218,13 @@ return environment().fsync().filter(time -> syncs).map(time -> "median fsync " +
             size
                 + pooling(figures)
                 + "Conditions: "
-                + join(replicas, conditions, records(rows, true), minInSync(rows), host(network().of(figures)), simulatedDisk().isEmpty() ? "" : fsync(rows))
+                + join(
+                    replicas,
+                    conditions,
+                    records(rows, true),
+                    minInSync(rows),
+                    host(network().of(figures)),
+                    simulatedDisk().isEmpty() ? "" : fsync(rows))
                 + ".",
             data.conditions().standing().citation() + "#" + figures.get(0).id() + more);
     return new Chart(id, finding, title, new Caveats(data).warning(figures), footer, plot);
@@ -221,7 +234,12 @@ return environment().fsync().filter(time -> syncs).map(time -> "median fsync " +
   public Chart chartWithoutIds(
       String id, Sentence finding, Plot plot, String method, String warning) {
     plot.colourAs(Palette.of(data));
-    String conditions = join(records(data.table().rows(), true), host(network().of(data.timelines().stream().anyMatch(load -> load.linkDelay() != null))));
+    String conditions =
+        join(
+            records(data.table().rows(), true),
+            host(
+                network()
+                    .of(data.timelines().stream().anyMatch(load -> load.linkDelay() != null))));
     List<String> footer =
         List.of(
             method + " Conditions: " + conditions + ".", data.conditions().standing().citation());
@@ -236,7 +254,11 @@ return environment().fsync().filter(time -> syncs).map(time -> "median fsync " +
     Stream<String> names =
         figures.stream()
             .filter(one -> data.figures().pooling(List.of(one)).isPresent())
-            .map(one -> one.id().metric().replaceFirst("append\\.response\\.|^LatencyByReplicas\\.", ""));
+            .map(
+                one ->
+                    one.id()
+                        .metric()
+                        .replaceFirst("append\\.response\\.|^LatencyByReplicas\\.", ""));
     return data.figures()
         .pooling(figures)
         .map(words -> Sentence.names(names) + ": " + words + ". ")

@@ -39,10 +39,10 @@ record Definitions(Summary summary, Medium medium) {
   }
 
   private String limit() {
-return summary.limit().map(limit -> limit.definition(summary.readings())).orElse("");
-}
+    return summary.limit().map(limit -> limit.definition(summary.readings())).orElse("");
+  }
 
-private String repeats() {
+  private String repeats() {
     String backends =
         Sentence.names(
             summary.readings().stream()

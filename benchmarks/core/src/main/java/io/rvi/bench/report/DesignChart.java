@@ -1,6 +1,5 @@
 package io.rvi.bench.report;
 
-import java.util.stream.Stream;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.render.BarPlot;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Draws the main table as one plot: what each design survives, its median, and its p99. */
 record DesignChart(Readings run, List<String> series) {
@@ -17,14 +17,18 @@ record DesignChart(Readings run, List<String> series) {
     BarPlot plot = new BarPlot(series, "Latency of an append (" + unit + ")");
     Optional<P99Limit> limit = run.limit();
     // Beside medians alone, the line would suggest that the designs meet the limit.
-limit.filter(any -> latencies.stream().anyMatch(one -> one.metric().hasLimit)).ifPresent(one -> plot.limit(one.in(unit), one.name()));
+    limit
+        .filter(any -> latencies.stream().anyMatch(one -> one.metric().hasLimit))
+        .ifPresent(one -> plot.limit(one.in(unit), one.name()));
     boolean variesLoad =
         Groups.by(latencies, one -> List.of(one.metric(), one.design())).stream()
             .anyMatch(alike -> alike.size() > 1);
     List<Design> columns = Summary.withFsyncFirst(run.designs());
-List<Reading> bySize =
+    List<Reading> bySize =
         latencies.stream()
-            .sorted(Comparator.comparingInt((Reading one) -> one.design().replicas()).thenComparingInt(one -> columns.indexOf(one.design())))
+            .sorted(
+                Comparator.comparingInt((Reading one) -> one.design().replicas())
+                    .thenComparingInt(one -> columns.indexOf(one.design())))
             .toList();
     for (Reading one : bySize) {
       String verdict =
@@ -44,7 +48,10 @@ List<Reading> bySize =
 
   private String title(Design design) {
     String survived =
-        Stream.concat(survived(design, Metric.Kind.CRASHES, "crash", "crashes"), survived(design, Metric.Kind.DISK_LOSSES, "disk loss", "disk losses")).collect(Collectors.joining(" or "));
+        Stream.concat(
+                survived(design, Metric.Kind.CRASHES, "crash", "crashes"),
+                survived(design, Metric.Kind.DISK_LOSSES, "disk loss", "disk losses"))
+            .collect(Collectors.joining(" or "));
     return ConditionsText.join(design.size(), design.heading(run.designs()))
         + (survived.isEmpty() ? "" : " (survives " + survived + ")");
   }

@@ -162,11 +162,11 @@ public record FirstScreen(List<Analysis> analyses, ReportData data, Summary summ
   }
 
   /** States the machine, the network and the settings under which the table was measured. */
-public String settings() {
-return conditions().settings();
-}
+  public String settings() {
+    return conditions().settings();
+  }
 
-private TableConditions conditions() {
+  private TableConditions conditions() {
     return new TableConditions(data, summary);
   }
 

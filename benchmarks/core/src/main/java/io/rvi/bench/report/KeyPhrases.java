@@ -40,8 +40,6 @@ final class KeyPhrases {
       return new Phrase(key, when, words, neutral, List.of(names));
     }
 
-    
-
     /** Words a stored value, unless it does not matter to a run of the given experiments. */
     Optional<String> of(Value value, List<String> ran) {
       boolean isWanted =
@@ -51,9 +49,9 @@ final class KeyPhrases {
             case SET_BY_USER -> value.isUsers();
           };
       boolean isNeutral = neutral.equals(ZERO) ? value.isZero() : value.text().equals(neutral);
-      
+
       return isWanted && !isNeutral && affects(experiments, ran)
-          ? Optional.of(words.replace("#", value.text()) )
+          ? Optional.of(words.replace("#", value.text()))
           : Optional.empty();
     }
   }
@@ -67,7 +65,6 @@ final class KeyPhrases {
   /** The phrases, in the order in which they are stated. */
   private static final List<Phrase> PHRASES =
       List.of(
-          
           ifSet("arrivals", "# arrivals").unless("constant").in("latency"),
           always("duration", "loads measured for #").in("latency", "deployment", "distance"),
           ifUsers("warmup", "# of unmeasured load").in(LOADS),

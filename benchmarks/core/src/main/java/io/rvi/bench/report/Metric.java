@@ -31,8 +31,8 @@ final class Metric {
   /** What a metric measures. The kind determines which notes and conditions its table needs. */
   enum Kind {
     OTHER,
-/** A number of crashes after which writes resumed. */
-CRASHES,
+    /** A number of crashes after which writes resumed. */
+    CRASHES,
     /** A number of disk losses after which no record was missing. */
     DISK_LOSSES,
     LATENCY,
@@ -62,9 +62,9 @@ CRASHES,
   Kind kind = Kind.OTHER;
   boolean isInSummary;
   boolean isDetail;
-boolean isRefinement;
-boolean hasLimit;
-boolean isWarning;
+  boolean isRefinement;
+  boolean hasLimit;
+  boolean isWarning;
   boolean countsLostRecords;
   boolean countsUnreadRecords;
   boolean showsEverySize;
@@ -116,27 +116,27 @@ boolean isWarning;
   }
 
   /** Shows this metric only in the report and with {@code --all}, because nobody asked for it. */
-Metric detail() {
-isDetail = true;
-return this;
-}
+  Metric detail() {
+    isDetail = true;
+    return this;
+  }
 
-/**
- * Declares that this metric refines another. It is a {@link #detail} of a table that has both
- * failure counts and latencies.
- */
-Metric refinement() {
-isRefinement = true;
-return this;
-}
+  /**
+   * Declares that this metric refines another. It is a {@link #detail} of a table that has both
+   * failure counts and latencies.
+   */
+  Metric refinement() {
+    isRefinement = true;
+    return this;
+  }
 
-/** Judges this p99 against the user's limit, if there is one. */
-Metric limited() {
-hasLimit = true;
-return this;
-}
+  /** Judges this p99 against the user's limit, if there is one. */
+  Metric limited() {
+    hasLimit = true;
+    return this;
+  }
 
-Metric chart(ChartKind topic) {
+  Metric chart(ChartKind topic) {
     topics.add(topic);
     return this;
   }

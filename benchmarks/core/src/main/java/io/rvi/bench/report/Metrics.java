@@ -1,6 +1,5 @@
 package io.rvi.bench.report;
 
-import java.util.function.UnaryOperator;
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.CrashCounts;
 import io.rvi.bench.analysis.Figures;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -36,9 +36,10 @@ public final class Metrics {
    */
   static final Set<String> WITH_MISSED_LOADS = Set.of("", "latency", "distance", "deployment");
 
-  private static final Set<String> WITH_ROUND_TRIP = Set.of("latency", "floor", "ratio", "cost", "deployment", "jmh");
+  private static final Set<String> WITH_ROUND_TRIP =
+      Set.of("latency", "floor", "ratio", "cost", "deployment", "jmh");
 
-private static final String MEDIAN = "latency/append.response.p50";
+  private static final String MEDIAN = "latency/append.response.p50";
   private static final String HIGH_RATE = "latency/high-rate.append.response.p";
   private static final String JMH_FAILURES = "jmh/FailuresTolerated.";
   private static final String JMH_LATENCY = "jmh/LatencyByReplicas.";
@@ -94,25 +95,25 @@ private static final String MEDIAN = "latency/append.response.p50";
   }
 
   /** Whether a figure is of the benchmark that counts failures, whose times are a by-product. */
-static boolean isOfCountingBenchmark(FigureId id) {
-return Readings.key(id).startsWith(JMH_FAILURES);
-}
+  static boolean isOfCountingBenchmark(FigureId id) {
+    return Readings.key(id).startsWith(JMH_FAILURES);
+  }
 
-/** Whether the key {@code roundTrip} applies to the trials behind a figure. */
-static boolean takesRoundTrip(FigureId id) {
-return WITH_ROUND_TRIP.contains(id.experiment()) && !isOfCountingBenchmark(id);
-}
+  /** Whether the key {@code roundTrip} applies to the trials behind a figure. */
+  static boolean takesRoundTrip(FigureId id) {
+    return WITH_ROUND_TRIP.contains(id.experiment()) && !isOfCountingBenchmark(id);
+  }
 
-/** Whether a figure's experiment delays links in its own way, which its row states. */
-static boolean hasOwnDelays(FigureId id) {
-return Set.of("distance", "slow").contains(id.experiment());
-}
+  /** Whether a figure's experiment delays links in its own way, which its row states. */
+  static boolean hasOwnDelays(FigureId id) {
+    return Set.of("distance", "slow").contains(id.experiment());
+  }
 
-static boolean isOfZones(FigureId id) {
-return id.experiment().equals("deployment");
-}
+  static boolean isOfZones(FigureId id) {
+    return id.experiment().equals("deployment");
+  }
 
-private Metric row(String name, String... ids) {
+  private Metric row(String name, String... ids) {
     Metric metric = new Metric(name, ids);
     rows.add(metric);
     return metric;
@@ -143,11 +144,13 @@ private Metric row(String name, String... ids) {
 
   /** The bytes come first if the links were delayed only in order to count them. */
   private void bytes(Predicate<Reading> isShown, UnaryOperator<Metric> place) {
-place.apply(row("Bytes sent between nodes per payload byte", "cost/sent.measured"))
+    place
+        .apply(row("Bytes sent between nodes per payload byte", "cost/sent.measured"))
         .count()
         .summary()
         .onlyIf(isShown.and(one -> one.design().replicas() > 1));
-    place.apply(row("Bytes stored per payload byte", "cost/stored.measured"))
+    place
+        .apply(row("Bytes stored per payload byte", "cost/stored.measured"))
         .count()
         .summary()
         .onlyIf(isShown.and(one -> one.sibling("cost/sent.measured").isPresent()));
@@ -167,7 +170,8 @@ place.apply(row("Bytes sent between nodes per payload byte", "cost/sent.measured
   }
 
   private void failuresSurvived() {
-    survived("Crashes survived", "writes-resume", JMH_FAILURES + "writesResumeAfter").summary(Kind.CRASHES)
+    survived("Crashes survived", "writes-resume", JMH_FAILURES + "writesResumeAfter")
+        .summary(Kind.CRASHES)
         .everySize()
         .chart(ChartKind.TOLERANCE)
         .absentIf(row -> row.faults().writesResume().undecided(), CrashCounts.UNDECIDED)
@@ -181,9 +185,10 @@ place.apply(row("Bytes sent between nodes per payload byte", "cost/sent.measured
         .definition(
             "Surviving a disk loss means losing no record, although writes may stop; in the worst case, the fewest replicas allowed hold it.");
     survived(
-        "Disk losses survived, all in sync",
-        "permanent-loss-full",
-        JMH_FAILURES + "permanentLossFull").refinement();
+            "Disk losses survived, all in sync",
+            "permanent-loss-full",
+            JMH_FAILURES + "permanentLossFull")
+        .refinement();
   }
 
   private Metric survived(String name, String metric, String... underJmh) {
@@ -325,7 +330,8 @@ place.apply(row("Bytes sent between nodes per payload byte", "cost/sent.measured
 
   private void latency() {
     Predicate<Reading> isUsual = one -> PERCENTILES.contains(one.level());
-    Predicate<Reading> variesFsync = one -> Design.varies(one.run().designs(), design -> design.flush() == Flush.NONE);
+    Predicate<Reading> variesFsync =
+        one -> Design.varies(one.run().designs(), design -> design.flush() == Flush.NONE);
     row("Median latency", MEDIAN, JMH_LATENCY + "p50")
         .underLoad()
         .summary(Kind.LATENCY)
@@ -340,15 +346,26 @@ place.apply(row("Bytes sent between nodes per payload byte", "cost/sent.measured
         one ->
             one.figure().id().experiment().equals("jmh")
                 || one.sibling("floor/append.response.p50.ratio").isPresent();
-    row(ALONE + "median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50").summary(Kind.BASELINE).detail()
+    row(ALONE + "median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50")
+        .summary(Kind.BASELINE)
+        .detail()
         .everySize()
         .onlyIf(isComparable);
     rules("", "ratio/p50.against-majority");
     relativeMedians();
-    row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().summary(Kind.LATENCY).everySize().limited();
-row("Median", MEDIAN, JMH_LATENCY + "p50").underLoad().chart(ChartKind.DESIGNS);
-row("p99", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().limited().chart(ChartKind.DESIGNS);
-    row(ALONE + "p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99").summary(Kind.BASELINE).detail();
+    row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99")
+        .underLoad()
+        .summary(Kind.LATENCY)
+        .everySize()
+        .limited();
+    row("Median", MEDIAN, JMH_LATENCY + "p50").underLoad().chart(ChartKind.DESIGNS);
+    row("p99", "latency/append.response.p99", JMH_LATENCY + "p99")
+        .underLoad()
+        .limited()
+        .chart(ChartKind.DESIGNS);
+    row(ALONE + "p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99")
+        .summary(Kind.BASELINE)
+        .detail();
     shares();
     row("Median latency", HIGH_RATE + "50").underLoad().summary(Kind.QUEUED_LATENCY);
     row("p99 latency", HIGH_RATE + "99").underLoad().summary(Kind.QUEUED_LATENCY).limited();
@@ -377,7 +394,8 @@ row("p99", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().limit
         .unit("x")
         .summary(Kind.RATIO)
         .everySize()
-        .refinement().relativeToFirst()
+        .refinement()
+        .relativeToFirst()
         .caveat("Relative latencies compare loads that took turns.");
     row(
             "Median latency relative to # without fsync",
@@ -386,7 +404,8 @@ row("p99", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().limit
         .unit("x")
         .summary(Kind.RATIO)
         .everySize()
-        .refinement().relativeToIsrWithoutFsync();
+        .refinement()
+        .relativeToIsrWithoutFsync();
   }
 
   /**
@@ -395,7 +414,8 @@ row("p99", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().limit
    * same rule.
    */
   private void rules(String words, String id) {
-    row(RULES + words, Metric.WAITING_FOR_ALL + id).detail()
+    row(RULES + words, Metric.WAITING_FOR_ALL + id)
+        .detail()
         .unit("x")
         .summary()
         .onlyIf(one -> !Design.varies(one.run().designs(), Design::waitsForAll));
@@ -405,11 +425,13 @@ row("p99", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().limit
     row("Share of the median that replication adds", "latency/p50.added-by-replication")
         .unit("%")
         .summary();
-    row(ALONE + "share that replication adds", "floor/p50.added-by-replication").detail()
+    row(ALONE + "share that replication adds", "floor/p50.added-by-replication")
+        .detail()
         .unit("%")
         .summary(Kind.BASELINE);
     row("Appends delayed by a disk stall", "latency/append.stalled").unit("%").summary();
-    row(ALONE + "appends delayed by a disk stall", "floor/append.stalled").detail()
+    row(ALONE + "appends delayed by a disk stall", "floor/append.stalled")
+        .detail()
         .unit("%")
         .summary(Kind.BASELINE);
   }
@@ -423,7 +445,8 @@ row("p99", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().limit
         .underLoad()
         .summary(Kind.LATENCY)
         .chart(ChartKind.DEPLOYMENT_LATENCY);
-    row("p99 latency across zones", "deployment/append.p99").limited()
+    row("p99 latency across zones", "deployment/append.p99")
+        .limited()
         .underLoad()
         .summary()
         .chart(ChartKind.DEPLOYMENT_LATENCY)
@@ -457,7 +480,9 @@ row("p99", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().limit
         .definition(windows.isEmpty() ? JITTER : raised)
         .chart(ChartKind.DISTANCE)
         .caveat(caveat);
-    row(ALONE + "median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50").summary(Kind.BASELINE).detail();
+    row(ALONE + "median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50")
+        .summary(Kind.BASELINE)
+        .detail();
     rules("," + all, "distance/#ms" + windows + ".p50.against-majority");
     row("Baseline's median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50")
         .chart(ChartKind.DISTANCE)
@@ -478,7 +503,8 @@ row("p99", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().limit
         .ofFollowerIf(true)
         .chart(ChartKind.SLOW_FOLLOWER)
         .caveat(caveat);
-    row(ALONE + "median" + delayed, "slow/delay-#ms" + windows + ".p50.settled.baseline").detail()
+    row(ALONE + "median" + delayed, "slow/delay-#ms" + windows + ".p50.settled.baseline")
+        .detail()
         .summary(Kind.BASELINE);
     row("p99 latency" + delayed, "slow/delay-#ms" + windows + ".p99.during")
         .chart(ChartKind.SLOW_FOLLOWER);
@@ -613,7 +639,11 @@ row("p99", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().limit
         .underLoad()
         .summary()
         .chart(ChartKind.ATTACH_LATENCY);
-    row("p99 latency", "attach/append.p99").limited().underLoad().summary().chart(ChartKind.ATTACH_LATENCY);
+    row("p99 latency", "attach/append.p99")
+        .limited()
+        .underLoad()
+        .summary()
+        .chart(ChartKind.ATTACH_LATENCY);
     row("Median end-to-end latency", "attach/end-to-end.p50").underLoad().summary();
     row(
             "Median latency relative to the first cluster",

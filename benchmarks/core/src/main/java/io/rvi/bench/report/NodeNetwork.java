@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The network between a run's nodes, which every table and chart names.
@@ -19,8 +18,6 @@ import java.util.Set;
 public record NodeNetwork(Nodes nodes, Optional<String> roundTrip, Optional<Duration> overhead) {
   /** A reader may take the round trip as asked for, unless the simulation added a larger share. */
   private static final double TOLERANCE = 0.2;
-
-  
 
   /** Names the network over which some figures were measured. */
   String of(List<CitedFigure> figures) {
@@ -35,11 +32,11 @@ public record NodeNetwork(Nodes nodes, Optional<String> roundTrip, Optional<Dura
   }
 
   private static String scope(List<CitedFigure> figures) {
-boolean hasZones = figures.stream().anyMatch(one -> Metrics.isOfZones(one.id()));
-return hasZones ? " for latencies and zones" : " for latencies";
-}
+    boolean hasZones = figures.stream().anyMatch(one -> Metrics.isOfZones(one.id()));
+    return hasZones ? " for latencies and zones" : " for latencies";
+  }
 
-/** Names the network of loads whose links were delayed as the run asked, or not at all. */
+  /** Names the network of loads whose links were delayed as the run asked, or not at all. */
   String of(boolean isDelayed) {
     return roundTrip.filter(any -> isDelayed).map(this::simulated).orElse(real());
   }

@@ -68,9 +68,9 @@ record P99Limit(Duration limit) {
             .map(this::judge)
             .collect(Collectors.toSet());
     if (verdicts.isEmpty()) {
-return "There is no p99 to judge against the " + name() + ".";
-}
-return TableConditions.sentences(
+      return "There is no p99 to judge against the " + name() + ".";
+    }
+    return TableConditions.sentences(
         Stream.of(
             verdicts.stream().anyMatch(one -> one != Verdict.NOT_JUDGED)
                 ? "The limit is met or missed only if the p99's whole interval is on one side of it."

@@ -1,6 +1,5 @@
 package io.rvi.bench.report;
 
-import java.time.Duration;
 import io.rvi.bench.analysis.FigureIndex;
 import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.baseline.BaselineSpec;
@@ -16,6 +15,7 @@ import io.rvi.bench.plan.Replication;
 import io.rvi.bench.plan.Rules;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.ParityItem;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ final class Readings {
   private final List<Design> designs;
   private final FigureIndex figures;
   private final @Nullable ReportData data;
-private final Optional<P99Limit> limit;
+  private final Optional<P99Limit> limit;
   private final Function<CitedFigure, Set<Uncitable>> reasons;
 
   /** The figure of each design, keyed by {@code experiment/metric}. */
@@ -53,7 +53,11 @@ private final Optional<P99Limit> limit;
    * figure must not be cited.
    */
   Readings(
-      List<Design> designs, FigureIndex figures, Optional<Duration> p99Limit, Function<CitedFigure, Set<Uncitable>> reasons) { this(designs, figures, null, p99Limit, reasons);
+      List<Design> designs,
+      FigureIndex figures,
+      Optional<Duration> p99Limit,
+      Function<CitedFigure, Set<Uncitable>> reasons) {
+    this(designs, figures, null, p99Limit, reasons);
   }
 
   /**
@@ -63,8 +67,10 @@ private final Optional<P99Limit> limit;
   private Readings(
       List<Design> designs,
       FigureIndex figures,
-      @Nullable ReportData data, Optional<Duration> p99Limit, Function<CitedFigure, Set<Uncitable>> reasons) {
-this.limit = p99Limit.map(P99Limit::new);
+      @Nullable ReportData data,
+      Optional<Duration> p99Limit,
+      Function<CitedFigure, Set<Uncitable>> reasons) {
+    this.limit = p99Limit.map(P99Limit::new);
     this.reasons = reasons;
     this.figures = figures;
     this.data = data;
@@ -99,7 +105,9 @@ this.limit = p99Limit.map(P99Limit::new);
             .map(row -> Design.of(row, data.declaration(row.backend())))
             .toList(),
         data.figures(),
-        data, data.conditions().settings().p99Limit(), new Caveats(data)::against);
+        data,
+        data.conditions().settings().p99Limit(),
+        new Caveats(data)::against);
   }
 
   private void add(String prefix, Design design, List<CitedFigure> figures) {
@@ -119,10 +127,10 @@ this.limit = p99Limit.map(P99Limit::new);
   }
 
   Optional<P99Limit> limit() {
-return limit;
-}
+    return limit;
+  }
 
-Rules rules() {
+  Rules rules() {
     return data == null ? Rules.CURRENT : data.rules();
   }
 

@@ -331,7 +331,8 @@ public final class RunReport {
    */
   public List<String> early(int width) {
     Summary summary =
-        Summary.of(CellFilter.cells(run.plan()).toList(), DescribedFigure.figures(headline())).asAsked();
+        Summary.of(CellFilter.cells(run.plan()).toList(), DescribedFigure.figures(headline()))
+            .asAsked();
     List<Block> blocks = new ArrayList<>(summary.table());
     blocks.add(new Block.Items(summary.warnings(false)));
     return TextRenderer.render(blocks, width);

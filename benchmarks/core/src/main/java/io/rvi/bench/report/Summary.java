@@ -1,7 +1,5 @@
 package io.rvi.bench.report;
 
-import java.util.function.BiFunction;
-import java.time.Duration;
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.FigureIndex;
 import io.rvi.bench.analysis.Figures;
@@ -15,11 +13,13 @@ import io.rvi.bench.render.Block;
 import io.rvi.bench.render.LargeRate;
 import io.rvi.bench.render.Sentence;
 import io.rvi.bench.render.Table;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,18 +41,19 @@ public final class Summary {
   private final List<Reading> shown;
   private final Extent extent;
 
-/** How much a table and its notes show. */
-private enum Extent {
-/** The {@link Essentials}, without notes on rvi's internals. */
-ASKED,
-FULL,
-/** Even the numbers that are otherwise withheld. */
-EVERY_VALUE
-}
+  /** How much a table and its notes show. */
+  private enum Extent {
+    /** The {@link Essentials}, without notes on rvi's internals. */
+    ASKED,
+    FULL,
+    /** Even the numbers that are otherwise withheld. */
+    EVERY_VALUE
+  }
 
   private Summary(Readings run, int sizesMax) {
     this(
-        run, Extent.FULL,
+        run,
+        Extent.FULL,
         Metrics.ALL.stream()
             .filter(metric -> metric.isInSummary)
             .sorted(Comparator.comparing(metric -> metric.kind != Metric.Kind.RATE_REACHED))
@@ -78,7 +79,8 @@ EVERY_VALUE
             .filter(cell -> cell.topology() == Topology.EMBEDDED)
             .map(Cell::name)
             .collect(Collectors.toSet());
-    return of(cells, new FigureIndex(figures), Optional.empty(), figure -> against(figure, inOneJvm));
+    return of(
+        cells, new FigureIndex(figures), Optional.empty(), figure -> against(figure, inOneJvm));
   }
 
   /**
@@ -86,7 +88,10 @@ EVERY_VALUE
    * why a figure must not be cited.
    */
   public static Summary of(
-      List<Cell> cells, FigureIndex figures, Optional<Duration> p99Limit, Function<CitedFigure, Set<Uncitable>> reasons) {
+      List<Cell> cells,
+      FigureIndex figures,
+      Optional<Duration> p99Limit,
+      Function<CitedFigure, Set<Uncitable>> reasons) {
     List<Design> designs = cells.stream().map(Design::of).toList();
     return new Summary(new Readings(designs, figures, p99Limit, reasons), SIZES_MAX);
   }
@@ -99,29 +104,30 @@ EVERY_VALUE
 
   /** Returns a summary of every replica count that withholds no number. */
   public Summary ofEverything() {
-    return new Summary(run, Extent.EVERY_VALUE, ofEverySize().shown); }
+    return new Summary(run, Extent.EVERY_VALUE, ofEverySize().shown);
+  }
 
-/** Returns the summary for a terminal or a quotation, which shows only what the run asked. */
-public Summary asAsked() {
-return new Summary(run, Extent.ASKED, Essentials.of(shown));
-}
+  /** Returns the summary for a terminal or a quotation, which shows only what the run asked. */
+  public Summary asAsked() {
+    return new Summary(run, Extent.ASKED, Essentials.of(shown));
+  }
 
-boolean showsInternals() {
-return extent != Extent.ASKED;
-}
+  boolean showsInternals() {
+    return extent != Extent.ASKED;
+  }
 
-List<CitedFigure> figures() {
-return shown.stream().map(Reading::figure).toList();
-}
+  List<CitedFigure> figures() {
+    return shown.stream().map(Reading::figure).toList();
+  }
 
-Optional<P99Limit> limit() {
-return run.limit();
-}
+  Optional<P99Limit> limit() {
+    return run.limit();
+  }
 
-/** Says over which network the table's figures were measured. */
-public String network(NodeNetwork network) {
-return network.of(figures());
-}
+  /** Says over which network the table's figures were measured. */
+  public String network(NodeNetwork network) {
+    return network.of(figures());
+  }
 
   /** Returns a summary of the same run that shows every replica count. */
   public Summary ofEverySize() {
@@ -131,8 +137,7 @@ return network.of(figures());
   /** Returns a summary of only the replica counts that this summary leaves out. */
   Summary ofOtherSizes() {
     return new Summary(
-        run, extent,
-        ofEverySize().shown.stream().filter(one -> !shown.contains(one)).toList());
+        run, extent, ofEverySize().shown.stream().filter(one -> !shown.contains(one)).toList());
   }
 
   List<Reading> readings() {
@@ -178,9 +183,24 @@ return network.of(figures());
     headings.add(Table.Heading.wideText("Sample"));
     List<Table.Row> rows = new ArrayList<>();
     for (List<Reading> metric : Groups.by(tabled, one -> List.of(one.metric(), one.name()))) {
-rows.addAll(rows(metric.get(0).name(), metric, columns, (row, column) -> cell(row, column, footnotes, warnings), this::sample));
-run.limit().filter(any -> metric.get(0).metric().hasLimit).ifPresent(limit -> rows.addAll(
-  rows(limit.name(), metric, columns, (row, column) -> verdict(limit, row, column), row -> "")));
+      rows.addAll(
+          rows(
+              metric.get(0).name(),
+              metric,
+              columns,
+              (row, column) -> cell(row, column, footnotes, warnings),
+              this::sample));
+      run.limit()
+          .filter(any -> metric.get(0).metric().hasLimit)
+          .ifPresent(
+              limit ->
+                  rows.addAll(
+                      rows(
+                          limit.name(),
+                          metric,
+                          columns,
+                          (row, column) -> verdict(limit, row, column),
+                          row -> "")));
     }
     Block table = new Block.Group("summary", List.of(new Table("", headings, rows)));
     List<Block> blocks = new ArrayList<>(List.of(table));
@@ -189,29 +209,35 @@ run.limit().filter(any -> metric.get(0).metric().hasLimit).ifPresent(limit -> ro
   }
 
   /** Returns one row for each replica count, of which only the first has the name. */
-private List<Table.Row> rows(String name, List<Reading> metric, List<List<Design>> columns,
-  BiFunction<List<Reading>, List<Design>, Table.Cell> cell, Function<List<Reading>, String> sample) {
-List<Table.Row> rows = new ArrayList<>();
-for (List<Reading> row : Groups.by(metric, one -> one.design().replicas())) {
-List<Table.Cell> cells = new ArrayList<>(List.of(Table.Cell.of(rows.isEmpty() ? name : "")));
-if (Design.varies(run.designs(), Design::replicas)) {
-cells.add(Table.Cell.of(Integer.toString(row.get(0).design().replicas())));
-}
-columns.forEach(column -> cells.add(cell.apply(row, column)));
-cells.add(Table.Cell.of(sample.apply(row)));
-rows.add(new Table.Row("", cells));
-}
-return rows;
-}
+  private List<Table.Row> rows(
+      String name,
+      List<Reading> metric,
+      List<List<Design>> columns,
+      BiFunction<List<Reading>, List<Design>, Table.Cell> cell,
+      Function<List<Reading>, String> sample) {
+    List<Table.Row> rows = new ArrayList<>();
+    for (List<Reading> row : Groups.by(metric, one -> one.design().replicas())) {
+      List<Table.Cell> cells = new ArrayList<>(List.of(Table.Cell.of(rows.isEmpty() ? name : "")));
+      if (Design.varies(run.designs(), Design::replicas)) {
+        cells.add(Table.Cell.of(Integer.toString(row.get(0).design().replicas())));
+      }
+      columns.forEach(column -> cells.add(cell.apply(row, column)));
+      cells.add(Table.Cell.of(sample.apply(row)));
+      rows.add(new Table.Row("", cells));
+    }
+    return rows;
+  }
 
-private Table.Cell verdict(P99Limit limit, List<Reading> row, List<Design> column) {
-return Table.Cell.of(
-row.stream().filter(one -> column.contains(one.design())).findFirst()
-.map(one -> limit.judge(one).words)
-.orElseGet(() -> absence(row.get(0), column)));
-}
+  private Table.Cell verdict(P99Limit limit, List<Reading> row, List<Design> column) {
+    return Table.Cell.of(
+        row.stream()
+            .filter(one -> column.contains(one.design()))
+            .findFirst()
+            .map(one -> limit.judge(one).words)
+            .orElseGet(() -> absence(row.get(0), column)));
+  }
 
-/** Puts the designs that give the same guarantee side by side, and those with fsync first. */
+  /** Puts the designs that give the same guarantee side by side, and those with fsync first. */
   static List<Design> withFsyncFirst(List<Design> designs) {
     return designs.stream().sorted(Comparator.comparing(one -> one.flush() == Flush.NONE)).toList();
   }

@@ -230,11 +230,13 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /** Under an ordinary load, the limits on messages in flight are among rvi's internals. */
-private boolean statesWindows() {
-return summary.shows(Kind.QUEUED_LATENCY) || (summary.showsInternals() && (canQueue() || summary.shows(ChartKind.THROUGHPUT_BY_REPLICAS)));
-}
+  private boolean statesWindows() {
+    return summary.shows(Kind.QUEUED_LATENCY)
+        || (summary.showsInternals()
+            && (canQueue() || summary.shows(ChartKind.THROUGHPUT_BY_REPLICAS)));
+  }
 
-/** Describes the limits on messages in flight, which determine latency once requests queue. */
+  /** Describes the limits on messages in flight, which determine latency once requests queue. */
   private String windows() {
     boolean isPipelined =
         ofKafka(ParityItem.IN_FLIGHT.key()).filter(limit -> !limit.equals("1")).isPresent();
@@ -284,7 +286,11 @@ return summary.shows(Kind.QUEUED_LATENCY) || (summary.showsInternals() && (canQu
                         ofKafka(ParityItem.LINGER.key()).map(time -> "linger " + time).orElse(""),
                         ofKafka(ParityItem.IN_FLIGHT.key())
                             .filter(any -> !isSet(ParityItem.IN_FLIGHT))
-                            .map(limit -> limit + (limit.equals("1") ? " request" : " requests") + " in flight")
+                            .map(
+                                limit ->
+                                    limit
+                                        + (limit.equals("1") ? " request" : " requests")
+                                        + " in flight")
                             .orElse(""),
                         ofKafka("collector").orElse("").contains("SerialGC")
                             ? "the serial collector"

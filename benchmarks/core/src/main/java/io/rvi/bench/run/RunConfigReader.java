@@ -1,6 +1,5 @@
 package io.rvi.bench.run;
 
-import java.util.stream.Stream;
 import io.rvi.api.Flush;
 import io.rvi.bench.bundle.Deviations;
 import io.rvi.bench.config.Assignment;
@@ -47,6 +46,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link RunConfig} from its sources, or lists what is wrong with them. */
@@ -316,15 +316,16 @@ public final class RunConfigReader {
           checkClusters(config, backend, Settings.resolve(backend.settings(), texts), hasCell);
         }
       } catch (SettingException first) {
-        for (SettingException e : Stream.concat(Stream.of(first), first.others().stream()).toList()) {
-        String own = name + "." + e.key();
-        boolean shared = layers.origin(e.key()).isUsers() && !layers.origin(own).isUsers();
-        boolean ofRun = e.key().equals(RunKeys.RECORD_BYTES.key());
-        String key = shared || ofRun ? e.key() : own;
-        String cause =
-            layers.origin(key).isUsers() ? "" : cause(layers, config, backend, e.key(), hasCell);
-        problems.add(cause + layers.at(key) + e.complaint());
- }
+        for (SettingException e :
+            Stream.concat(Stream.of(first), first.others().stream()).toList()) {
+          String own = name + "." + e.key();
+          boolean shared = layers.origin(e.key()).isUsers() && !layers.origin(own).isUsers();
+          boolean ofRun = e.key().equals(RunKeys.RECORD_BYTES.key());
+          String key = shared || ofRun ? e.key() : own;
+          String cause =
+              layers.origin(key).isUsers() ? "" : cause(layers, config, backend, e.key(), hasCell);
+          problems.add(cause + layers.at(key) + e.complaint());
+        }
       }
     }
     problems.throwIfAny();

@@ -1,11 +1,11 @@
 package io.rvi.bench.trial;
 
-import io.rvi.bench.lab.DiskSpeed;
 import io.rvi.api.Consistency;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.CompilationWatch;
+import io.rvi.bench.lab.DiskSpeed;
 import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.load.LoadClock;

@@ -65,14 +65,15 @@ final class AskedTableTest {
   }
 
   @Test
-void shouldSayThatALimitWasNotJudgedWithoutAP99() {
-ReportData data = data(LIMIT, "{}", CitedFigure.missing(FigureId.parse(P99), "ms", "too few"));
+  void shouldSayThatALimitWasNotJudgedWithoutAP99() {
+    ReportData data = data(LIMIT, "{}", CitedFigure.missing(FigureId.parse(P99), "ms", "too few"));
 
-assertThat(quotation(data)).contains("There is no p99 to judge against");
-assertThat(Samples.svg(data, "designs")).doesNotContain("limit");
-}
+    assertThat(quotation(data)).contains("There is no p99 to judge against");
+    assertThat(Samples.svg(data, "designs")).doesNotContain("limit");
+  }
 
-@Test void shouldKeepTheTimesOfAPreview() {
+  @Test
+  void shouldKeepTheTimesOfAPreview() {
     assertThat(quotation(data("{}", "{}", median(1))))
         .contains("| Median latency | 1.5 ms†", "| Stall: leader crash | 612 ms†");
   }

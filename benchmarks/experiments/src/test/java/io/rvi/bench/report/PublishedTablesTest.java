@@ -59,13 +59,13 @@ final class PublishedTablesTest {
         .doesNotContain("†");
     assertThat(String.join(" ", TextRenderer.render(first.terminal(), 80)).replaceAll(" +", " "))
         .contains("Baseline", "0.410 ms", "0.361 ms", "on gRPC", "on bare sockets");
-assertThat(quotation(JMH_LATENCY)).contains("on gRPC").doesNotContainIgnoringCase("baseline");
+    assertThat(quotation(JMH_LATENCY)).contains("on gRPC").doesNotContainIgnoringCase("baseline");
   }
 
   @Test
   void shouldNameTheSettingsThatDecideALatencyOverLongLinks() throws IOException {
     assertThat(quotation(NETWORK)).contains("isr 1, raft 8", "linger 0ms, 5 requests in flight");
-assertThat(full(NETWORK).quotation(""))
+    assertThat(full(NETWORK).quotation(""))
         .contains(
             "Kafka's latency includes one producer's queue",
             "20 ms added to each round trip | 21.0 ms (range 20.8 to 21.2) | 25.6 ms",
@@ -86,7 +86,7 @@ assertThat(full(NETWORK).quotation(""))
   @Test
   void shouldApplyOneRuleToTheStallsOfRunsAndOfJmh() throws IOException {
     assertThat(quotation(JMH_FAILURES)).contains("Crashes survived").doesNotContain("†");
-assertThat(full(JMH_FAILURES).quotation(""))
+    assertThat(full(JMH_FAILURES).quotation(""))
         .contains(
             "| Crashes survived | 1 | 0 | 0 |", "| 736 ms† | 733 ms† | 2 trials on 2 clusters")
         .contains("No gap without a failure was measured");
@@ -103,11 +103,11 @@ assertThat(full(JMH_FAILURES).quotation(""))
   }
 
   private static FirstScreen full(String id) throws IOException {
-ReportData data = StoredReport.summary(SharedRuns.committed(id));
-return new FirstScreen(List.of(), data, Summary.of(data));
-}
+    ReportData data = StoredReport.summary(SharedRuns.committed(id));
+    return new FirstScreen(List.of(), data, Summary.of(data));
+  }
 
-private static String quotation(String id) throws IOException {
+  private static String quotation(String id) throws IOException {
     return new FirstScreen(List.of(), StoredReport.summary(SharedRuns.committed(id))).quotation("");
   }
 

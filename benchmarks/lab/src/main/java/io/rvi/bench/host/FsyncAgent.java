@@ -62,7 +62,8 @@ public final class FsyncAgent {
    * the delay still loses the data.
    */
   public static void pause() {
-    long delayNs = Math.min(limitNs, delaysNs.get(ThreadLocalRandom.current().nextInt(delaysNs.limit())));
+    long delayNs =
+        Math.min(limitNs, delaysNs.get(ThreadLocalRandom.current().nextInt(delaysNs.limit())));
     lastDelayNs = delayNs;
     long endNs = System.nanoTime() + delayNs;
     while (endNs - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {

@@ -125,8 +125,13 @@ final class CombinationPlanner {
 
   private Agenda.Item<Combination> paired() {
     List<Cell> cells = combination.cells();
-    Workload appends = InterleavedPlan.appends(combination.params().getOrDefault("arrivals", ""), new Workload.Layout(number("partitions"), number("producers"), number("consumers")));
-    InterleavedPlan.Load load = new InterleavedPlan.Load(number("ratePerSecond"), number("seconds"), appends, options.linkDelay());
+    Workload appends =
+        InterleavedPlan.appends(
+            combination.params().getOrDefault("arrivals", ""),
+            new Workload.Layout(number("partitions"), number("producers"), number("consumers")));
+    InterleavedPlan.Load load =
+        new InterleavedPlan.Load(
+            number("ratePerSecond"), number("seconds"), appends, options.linkDelay());
     Plan plan = InterleavedPlan.of(cells, load, number("warmUpSeconds"), 1);
     List<Trial> trials = Trial.of(plan);
     return planned(

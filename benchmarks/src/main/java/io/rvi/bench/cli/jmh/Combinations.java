@@ -1,8 +1,8 @@
 package io.rvi.bench.cli.jmh;
 
-import io.rvi.bench.jmh.FailuresTolerated;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.jmh.BenchmarkSkips;
+import io.rvi.bench.jmh.FailuresTolerated;
 import io.rvi.bench.jmh.ForkCells;
 import io.rvi.bench.jmh.SaturationAgainstFloor;
 import io.rvi.bench.plan.Cell;

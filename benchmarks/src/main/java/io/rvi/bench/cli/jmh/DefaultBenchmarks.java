@@ -52,7 +52,8 @@ final class DefaultBenchmarks {
     JmhOptions.LISTS.forEach(
         (list, each) -> paired.put(list, joined(crossed.stream().map(one -> one.get(each)))));
     paired.put(
-        Combination.DEPLOYMENTS, joined(options.getParameter(Combination.DEPLOYMENTS).get().stream()));
+        Combination.DEPLOYMENTS,
+        joined(options.getParameter(Combination.DEPLOYMENTS).get().stream()));
     return Set.copyOf(ForkCells.asked(paired));
   }
 

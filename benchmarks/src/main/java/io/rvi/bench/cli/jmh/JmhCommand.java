@@ -130,7 +130,8 @@ public final class JmhCommand {
       return ExitCode.FINE;
     }
     TypedCommand typed =
-        new TypedCommand(launcher + (writesBundle() ? " jmh" : ""), arguments, environment, writesBundle());
+        new TypedCommand(
+            launcher + (writesBundle() ? " jmh" : ""), arguments, environment, writesBundle());
     return start(options, forJmh, file, typed);
   }
 

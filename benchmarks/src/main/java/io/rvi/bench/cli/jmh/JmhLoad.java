@@ -109,7 +109,10 @@ final class JmhLoad {
     Setting<Integer> own = CellKeys.LATENCY_REPETITIONS;
     boolean isOwn = layers.isUsers(own) && layers.value(own) > 0;
     Setting<Integer> key =
-        choose(isOwn && (request.isDefault() || selectsOnly(new LatencyExperiment())), own, RunKeys.REPETITIONS);
+        choose(
+            isOwn && (request.isDefault() || selectsOnly(new LatencyExperiment())),
+            own,
+            RunKeys.REPETITIONS);
     return takes(key) && !isOverridden(key, "-f") ? layers.value(key) : null;
   }
 

@@ -1,10 +1,7 @@
 package io.rvi.bench.cli.jmh;
 
-import io.rvi.bench.config.CellKeys;
-import io.rvi.bench.config.RunKeys;
-import io.rvi.bench.config.CellKeys;
-import java.time.Duration;
 import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.Deviation;
@@ -12,6 +9,7 @@ import io.rvi.bench.config.HostKeys;
 import io.rvi.bench.config.JmhIterations;
 import io.rvi.bench.config.JmhIterations.Phase;
 import io.rvi.bench.config.JmhRequest;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.UserPaths;
 import io.rvi.bench.config.WorkloadKeys;
 import io.rvi.bench.experiment.jmh.Combination;
@@ -19,13 +17,13 @@ import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.jmh.ClusterParams;
 import io.rvi.bench.jmh.ForkCells;
 import io.rvi.bench.jmh.ForkFiles;
-import io.rvi.bench.jmh.LatencyByReplicas;
 import io.rvi.bench.jmh.ShortNamedProfiler;
 import io.rvi.bench.jmh.TrialFigures;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.Setting;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -347,15 +345,20 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   /** The simulated round trip between the nodes; empty for none. */
-java.util.Optional<String> roundTrip() {
-return java.util.Optional.of(places.value(CellKeys.ROUND_TRIP)).filter(trip -> CellKeys.linkDelay(trip).isPresent());
-}
+  java.util.Optional<String> roundTrip() {
+    return java.util.Optional.of(places.value(CellKeys.ROUND_TRIP))
+        .filter(trip -> CellKeys.linkDelay(trip).isPresent());
+  }
 
-java.util.Optional<Duration> p99Limit() {
-return forkKeys.stream().filter(one -> one.key().equals(RunKeys.P99_LIMIT.key())).findFirst().map(one -> RunKeys.P99_LIMIT.parse(one.text())).filter(limit -> !limit.isZero());
-}
+  java.util.Optional<Duration> p99Limit() {
+    return forkKeys.stream()
+        .filter(one -> one.key().equals(RunKeys.P99_LIMIT.key()))
+        .findFirst()
+        .map(one -> RunKeys.P99_LIMIT.parse(one.text()))
+        .filter(limit -> !limit.isZero());
+  }
 
-/** Returns the files that list SSH hosts. The result is empty unless the topology uses hosts. */
+  /** Returns the files that list SSH hosts. The result is empty unless the topology uses hosts. */
   Collection<String> hostsFiles() {
     return places.hosts().isEmpty() ? explicit(ClusterParams.HOSTS_FILE) : List.of(places.hosts());
   }

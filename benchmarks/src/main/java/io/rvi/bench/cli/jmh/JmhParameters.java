@@ -52,9 +52,13 @@ public final class JmhParameters {
    * read them, and the bundle records them.
    */
   public static final Map<Setting<?>, Predicate<String>> FORK_KEYS =
-      Map.of(FsyncDelay.KEY, FsyncDelay::delays,
-          CellKeys.ROUND_TRIP, text -> CellKeys.linkDelay(text).isPresent(),
-          RunKeys.P99_LIMIT, text -> !RunKeys.P99_LIMIT.parse(text).isZero());
+      Map.of(
+          FsyncDelay.KEY,
+          FsyncDelay::delays,
+          CellKeys.ROUND_TRIP,
+          text -> CellKeys.linkDelay(text).isPresent(),
+          RunKeys.P99_LIMIT,
+          text -> !RunKeys.P99_LIMIT.parse(text).isZero());
 
   /** Maps JMH parameters to the corresponding keys of a workload file. */
   private static final Map<String, Setting<?>> WORKLOAD =
@@ -210,8 +214,13 @@ public final class JmhParameters {
   public List<Assignment> forkKeys() {
     Origin origin = new Origin(Origin.Kind.COMMAND_LINE, "");
     return layers.assignments(List.of()).stream()
-        .filter(one -> FORK_KEYS.entrySet().stream()
-            .anyMatch(key -> key.getKey().key().equals(one.key()) && key.getValue().test(one.text())))
+        .filter(
+            one ->
+                FORK_KEYS.entrySet().stream()
+                    .anyMatch(
+                        key ->
+                            key.getKey().key().equals(one.key())
+                                && key.getValue().test(one.text())))
         .sorted(Comparator.comparing(Assignment::key))
         .map(one -> new Assignment(one.key(), one.text(), origin, one.meaning(), true))
         .toList();

@@ -5,14 +5,12 @@ import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.figure.CitingRule;
 import io.rvi.bench.jmh.Failover;
 import io.rvi.bench.jmh.FailuresTolerated;
-import io.rvi.bench.jmh.InterleavedPlan;
 import io.rvi.bench.jmh.JmhWarmUp;
 import io.rvi.bench.jmh.LatencyByReplicas;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.BackendSupport;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.run.Agenda;
-import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +61,8 @@ final class JmhPreview {
       for (ArgumentEdit remedy : remedies) {
         citable = citable.with(remedy);
       }
-      citable = citable.plan().flatMap(JmhPreview::shortestLoads).map(citable::with).orElse(citable);
+      citable =
+          citable.plan().flatMap(JmhPreview::shortestLoads).map(citable::with).orElse(citable);
       lines.add(
           citable
               .range()
@@ -114,7 +113,8 @@ final class JmhPreview {
   private static Optional<ArgumentEdit> shortestLoads(PlannedCommand command) {
     JmhOptions options = command.options();
     List<Combination> combinations = command.combinations();
-    if (!ShortestLoads.poolsForks(options) || !combinations.stream().allMatch(Combination::isPaired)) {
+    if (!ShortestLoads.poolsForks(options)
+        || !combinations.stream().allMatch(Combination::isPaired)) {
       return Optional.empty();
     }
     return ShortestLoads.seconds(options, combinations).stream()
@@ -157,9 +157,11 @@ final class JmhPreview {
 
   /** Further iterations of a trial add no fork, so the shortest citable command has none. */
   private void checkIterations() {
-    if (planned.selection().entries().stream().allMatch(OptionAdvice::startsClusterInEachIteration)) {
+    if (planned.selection().entries().stream()
+        .allMatch(OptionAdvice::startsClusterInEachIteration)) {
       remedies.add(0, ArgumentEdit.ofOptions("wi|w|i|r"));
-    } else if (planned.selection().entries().stream().anyMatch(OptionAdvice::startsClusterInEachIteration)) {
+    } else if (planned.selection().entries().stream()
+        .anyMatch(OptionAdvice::startsClusterInEachIteration)) {
       remedies.add(0, ArgumentEdit.ofOptions("wi"));
     }
   }

@@ -1,10 +1,9 @@
 package io.rvi.bench.cli.jmh;
 
-import org.openjdk.jmh.results.RunResult;
-import io.rvi.bench.experiment.jmh.JmhResults;
-import io.rvi.bench.experiment.jmh.ForkFigures;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.experiment.jmh.Combination;
+import io.rvi.bench.experiment.jmh.ForkFigures;
+import io.rvi.bench.experiment.jmh.JmhResults;
 import io.rvi.bench.jmh.StandIns;
 import io.rvi.bench.run.Agenda;
 import io.rvi.bench.terminal.RunProgress;
@@ -14,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.results.RunResult;
 
 /** Reports JMH's forks as the steps of a run, because a warm-up prints nothing. */
 final class JmhProgress implements AutoCloseable {
@@ -82,7 +82,7 @@ final class JmhProgress implements AutoCloseable {
   private boolean isVaried(String benchmark, String key, String value) {
     return combinations.stream()
         .filter(one -> one.benchmark().equals(benchmark))
-.anyMatch(one -> !value.equals(one.params().get(key)));
+        .anyMatch(one -> !value.equals(one.params().get(key)));
   }
 
   /** Lines beside JMH's log may be saved with it, so they withhold the same values. */

@@ -1,16 +1,14 @@
 package io.rvi.bench.cli.jmh;
 
-import io.rvi.bench.config.RunKeys;
-import io.rvi.bench.bundle.RecordedEnvironment.Nodes;
-import io.rvi.bench.report.NodeNetwork;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RecordedEnvironment.Nodes;
 import io.rvi.bench.config.Problems;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.ShellWords;
 import io.rvi.bench.experiment.jmh.JmhAnalysis;
 import io.rvi.bench.experiment.jmh.JmhResults;
 import io.rvi.bench.experiment.jmh.Losses;
-import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.host.SimulatedDisk;
 import io.rvi.bench.jmh.ForkFiles;
 import io.rvi.bench.lab.Lab;
@@ -18,6 +16,7 @@ import io.rvi.bench.lab.Testbed;
 import io.rvi.bench.os.PrivateText;
 import io.rvi.bench.remote.Fleet;
 import io.rvi.bench.render.TextRenderer;
+import io.rvi.bench.report.NodeNetwork;
 import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.terminal.Terminal;
 import io.rvi.bench.trial.LostRecordsException;
@@ -360,10 +359,13 @@ final class JmhSession {
   private List<String> summary(Collection<RunResult> results, boolean isSound) {
     List<String> changed = planned.changedParameters();
     boolean isCold = planned.measuresColdJvms();
-boolean isRemote = planned.cells().stream().anyMatch(cell -> cell.topology().isRemote());
-NodeNetwork network = new NodeNetwork(isRemote ? Nodes.ON_HOSTS : Nodes.LOCAL, options.roundTrip(), Optional.empty());
+    boolean isRemote = planned.cells().stream().anyMatch(cell -> cell.topology().isRemote());
+    NodeNetwork network =
+        new NodeNetwork(
+            isRemote ? Nodes.ON_HOSTS : Nodes.LOCAL, options.roundTrip(), Optional.empty());
     return TextRenderer.render(
-        parse(results).summary(changed, isCold, isSound, network, options.p99Limit()), terminal.columns());
+        parse(results).summary(changed, isCold, isSound, network, options.p99Limit()),
+        terminal.columns());
   }
 
   private void show(List<String> summary) {

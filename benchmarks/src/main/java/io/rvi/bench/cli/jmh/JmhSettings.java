@@ -224,7 +224,8 @@ final class JmhSettings {
             .distinct()
             .sorted(Comparator.comparing(fork -> fork.cell().topology() != Topology.EMBEDDED))
             .toList();
-    LoadSpec noLoad = LoadSpec.builder(1).lossRecords(0).linkDelay(options.linkDelay().orElse(null)).build();
+    LoadSpec noLoad =
+        LoadSpec.builder(1).lossRecords(0).linkDelay(options.linkDelay().orElse(null)).build();
     RunConfig config = config();
     Plan plan =
         Planner.plan(Plan.builder("jmh").seed(config.seed()).loadSpec(noLoad))

@@ -1,11 +1,7 @@
 package io.rvi.bench.cli.jmh;
 
-import io.rvi.bench.experiment.latency.LatencyExperiment;
-import io.rvi.bench.config.CellKeys;
-import io.rvi.bench.plan.CellSettings;
-import io.rvi.bench.plan.Cell;
-import io.rvi.spi.Feature;
 import io.rvi.api.Flush;
+import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.FlushChoices;
 import io.rvi.bench.config.KeyChecks;
@@ -13,18 +9,22 @@ import io.rvi.bench.config.Problems;
 import io.rvi.bench.config.WorkloadKeys;
 import io.rvi.bench.doctor.LogGrowthCheck;
 import io.rvi.bench.experiment.jmh.Combination;
+import io.rvi.bench.experiment.latency.LatencyExperiment;
 import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.jmh.ClusterParams;
 import io.rvi.bench.jmh.ForkCells;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.os.LabException;
 import io.rvi.bench.plan.BackendSupport;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.CellSettings;
 import io.rvi.bench.remote.Fleet;
 import io.rvi.bench.remote.HostSpec;
 import io.rvi.bench.run.FewerReplicas;
 import io.rvi.bench.run.HostRoles;
 import io.rvi.bench.run.Skip;
 import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
@@ -123,7 +123,10 @@ final class Preflight {
                 BackendSupport.of(cell.backend())
                     .lacks(Feature.LINK_FAULTS)
                     .map(why -> why + "; remove the key or backend " + cell.backend())
-                    .or(() -> LatencyExperiment.tooDistant(delay, cell.backend(), CellSettings.failureDetection(cell)))
+                    .or(
+                        () ->
+                            LatencyExperiment.tooDistant(
+                                delay, cell.backend(), CellSettings.failureDetection(cell)))
                     .stream())
         .findFirst()
         .ifPresent(why -> problems.add(CellKeys.ROUND_TRIP.key() + ": " + why));
@@ -245,7 +248,8 @@ final class Preflight {
   }
 
   private void checkFlushLists() {
-    if (!isPaired() && !options.isDefault()
+    if (!isPaired()
+        && !options.isDefault()
         && options.getParameter(Combination.FLUSH).orElse(List.of()).stream()
             .anyMatch(text -> ForkCells.split(text).size() > 1)) {
       problems.add(
@@ -356,7 +360,9 @@ final class Preflight {
   private void checkWorkload() {
     for (Setting<Integer> key : WorkloadKeys.LAYOUT) {
       List<String> others = selection.without(key.key());
-      if (largest(key.key()) > key.parse(key.defaultText()) && !others.isEmpty() && !options.isDefault()) {
+      if (largest(key.key()) > key.parse(key.defaultText())
+          && !others.isEmpty()
+          && !options.isDefault()) {
         problems.add(key.key() + ": " + UnappliedKeys.complaint(others));
       }
     }

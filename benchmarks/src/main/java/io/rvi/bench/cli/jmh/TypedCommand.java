@@ -19,7 +19,8 @@ import org.openjdk.jmh.runner.options.CommandLineOptionException;
  *
  * @param program the start of the line, up to the arguments
  */
-record TypedCommand(String program, List<String> arguments, Map<String, String> environment, boolean writesBundle) {
+record TypedCommand(
+    String program, List<String> arguments, Map<String, String> environment, boolean writesBundle) {
 
   TypedCommand with(ArgumentEdit edit) {
     return new TypedCommand(program, edit.apply(arguments), environment, writesBundle);
@@ -39,8 +40,8 @@ record TypedCommand(String program, List<String> arguments, Map<String, String> 
   }
 
   /**
-   * Plans the command. The result is empty if the command would be refused, or if its
-   * configuration comes from a pipe, which cannot be read a second time.
+   * Plans the command. The result is empty if the command would be refused, or if its configuration
+   * comes from a pipe, which cannot be read a second time.
    */
   Optional<PlannedCommand> plan() throws IOException {
     List<String> forJmh = new ArrayList<>(arguments);
@@ -52,8 +53,7 @@ record TypedCommand(String program, List<String> arguments, Map<String, String> 
     try {
       JmhOptions options = new JmhOptions(forJmh);
       options.configure(file, environment, writesBundle);
-      return Optional.of(
-          Preflight.plan(options, new Selection(options), warning -> {}));
+      return Optional.of(Preflight.plan(options, new Selection(options), warning -> {}));
     } catch (CommandLineOptionException | ConfigException refused) {
       return Optional.empty();
     }

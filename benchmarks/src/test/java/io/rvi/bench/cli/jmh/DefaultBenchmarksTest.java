@@ -1,6 +1,5 @@
 package io.rvi.bench.cli.jmh;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,8 +40,7 @@ final class DefaultBenchmarksTest {
       throws Exception {
     List<Combination> all = plan(yaml, "-f 7").combinations();
 
-    List<String> names =
-        Stream.of(designs.split(" ", -1)).map(name -> name + "-1024").toList();
+    List<String> names = Stream.of(designs.split(" ", -1)).map(name -> name + "-1024").toList();
     assertThat(all)
         .filteredOn(Combination::isPaired)
         .singleElement()

@@ -1,7 +1,5 @@
 package io.rvi.bench.cli.jmh;
 
-import io.rvi.bench.jmh.LatencyByReplicas;
-import io.rvi.bench.plan.Workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,8 +13,10 @@ import io.rvi.bench.jmh.ClusterParams;
 import io.rvi.bench.jmh.ForkFiles;
 import io.rvi.bench.jmh.InterleavedPlan;
 import io.rvi.bench.jmh.JmhWarmUp;
+import io.rvi.bench.jmh.LatencyByReplicas;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Workload;
 import io.rvi.bench.remote.HostSpec;
 import io.rvi.bench.run.RunInputs;
 import io.rvi.bench.run.TimeRange;
@@ -77,7 +77,12 @@ final class JmhSetupTest {
     List<Cell> cells =
         combinations(options("LatencyByReplicas -p topology=embedded")).get(0).cells();
 
-    Plan plan = InterleavedPlan.of(cells, new InterleavedPlan.Load(rate, seconds, Workload.APPENDS, Optional.empty()), JmhWarmUp.AUTOMATIC, 1);
+    Plan plan =
+        InterleavedPlan.of(
+            cells,
+            new InterleavedPlan.Load(rate, seconds, Workload.APPENDS, Optional.empty()),
+            JmhWarmUp.AUTOMATIC,
+            1);
 
     assertThat(Pairing.applies(plan) && Pairing.isInOneJvm(plan)).isTrue();
     assertThat(run)
@@ -277,7 +282,8 @@ final class JmhSetupTest {
 
     assertThat(
             QuickerCommand.than(
-                    new TypedCommand("./rvi jmh", List.of(line.split(" ", -1)), Map.of(), true), expected)
+                    new TypedCommand("./rvi jmh", List.of(line.split(" ", -1)), Map.of(), true),
+                    expected)
                 .map(found -> String.join(" ", found.command().arguments())))
         .isEqualTo(Optional.ofNullable(quicker));
   }

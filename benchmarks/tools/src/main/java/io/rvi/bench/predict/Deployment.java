@@ -141,7 +141,8 @@ public final class Deployment {
 
   /** Whether a candidate uses the protocol. */
   public boolean includes(Protocol protocol) {
-    return backends().isEmpty() || backends().stream().map(PROTOCOLS::get).anyMatch(protocol::equals);
+    return backends().isEmpty()
+        || backends().stream().map(PROTOCOLS::get).anyMatch(protocol::equals);
   }
 
   /** The values of min ISR that the user gave to the candidates, ascending. */

@@ -1,15 +1,9 @@
 package io.rvi.bench.predict;
 
-import io.rvi.bench.plan.Cell;
-import io.rvi.bench.run.Experiments;
-import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.run.RunConfigReader;
-import io.rvi.bench.config.RunKeys;
-import io.rvi.bench.host.FsyncDelay;
-import java.util.Objects;
 import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.Deviation;
 import io.rvi.bench.config.GivenValues;
 import io.rvi.bench.config.Input;
@@ -19,9 +13,14 @@ import io.rvi.bench.config.Lifetimes;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.Problems;
 import io.rvi.bench.config.Quantiles;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.model.DelayDistribution;
 import io.rvi.bench.model.QuorumKeys;
 import io.rvi.bench.model.Scenario;
+import io.rvi.bench.plan.Cell;
+import io.rvi.bench.run.Experiments;
+import io.rvi.bench.run.RunConfigReader;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
@@ -35,6 +34,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -160,10 +160,13 @@ public record ScenarioFile(
    */
   public static ScenarioFile read(Path file, RunConfigReader reader, Consumer<String> notes) {
     Map<Boolean, List<Input>> byReader =
-        Input.of(ConfigFile.read(file)).stream().collect(Collectors.partitioningBy(ScenarioFile::isOfRun));
+        Input.of(ConfigFile.read(file)).stream()
+            .collect(Collectors.partitioningBy(ScenarioFile::isOfRun));
     List<Input> ofRun = Objects.requireNonNull(byReader.get(true));
     List<Input> inputs =
-        Objects.requireNonNull(byReader.get(false)).stream().map(ScenarioFile::withStandardKey).toList();
+        Objects.requireNonNull(byReader.get(false)).stream()
+            .map(ScenarioFile::withStandardKey)
+            .toList();
     List<Setting<?>> quantiles =
         inputs.stream()
             .map(Input::key)
@@ -260,7 +263,10 @@ public record ScenarioFile(
     String key = CellKeys.asRoundTrip(input, reportedByReader).key();
     return new KeyNames().add("", KEYS).find(withStandardKey(input).key()).isEmpty()
         ? new KeyNames().add("", Experiments.runKeys()).find(key).isPresent()
-        : new KeyNames().add("", List.of(CellKeys.ROUND_TRIP, FsyncDelay.KEY)).find(key).isPresent();
+        : new KeyNames()
+            .add("", List.of(CellKeys.ROUND_TRIP, FsyncDelay.KEY))
+            .find(key)
+            .isPresent();
   }
 
   /**
@@ -282,7 +288,9 @@ public record ScenarioFile(
     if (key.matches("min[-_. ]?in[-_. ]?sync")) {
       return input.withKey(Cell.MIN_IN_SYNC);
     }
-    return key.startsWith(ROUND_TRIP + ".") || key.startsWith(FSYNC + ".") ? input.withKey(key) : input;
+    return key.startsWith(ROUND_TRIP + ".") || key.startsWith(FSYNC + ".")
+        ? input.withKey(key)
+        : input;
   }
 
   /** Returns a key, or a text that starts with one, under the name that the JSON output has. */
@@ -316,7 +324,13 @@ public record ScenarioFile(
       texts.putIfAbsent(FLUSH.key(), RunKeys.FLUSH.defaultText());
     }
     Map<String, String> plain = new TreeMap<>(texts);
-    plain.keySet().removeIf(key -> Quantiles.KEY.matcher(key).matches() || key.equals(ROUND_TRIP) || key.equals(FSYNC));
+    plain
+        .keySet()
+        .removeIf(
+            key ->
+                Quantiles.KEY.matcher(key).matches()
+                    || key.equals(ROUND_TRIP)
+                    || key.equals(FSYNC));
     Settings given = Settings.resolve(KEYS, plain);
     List<Integer> replicas = given.get(REPLICAS).stream().sorted().distinct().toList();
     Optional<Integer> min =
@@ -358,13 +372,19 @@ public record ScenarioFile(
     return withDefaults(replicas, scenario, texts, raised, deployment);
   }
 
-  private static ScenarioFile withDefaults(List<Integer> replicas, Scenario scenario, Map<String, String> texts, Map<Setting<?>, String> raised, Deployment deployment) {
+  private static ScenarioFile withDefaults(
+      List<Integer> replicas,
+      Scenario scenario,
+      Map<String, String> texts,
+      Map<Setting<?>, String> raised,
+      Deployment deployment) {
     Map<String, String> effective = new TreeMap<>(texts);
     List<String> assumed = new ArrayList<>();
     Set<String> defaults = new HashSet<>();
     for (Setting<?> key : KEYS) {
       boolean isReplaced =
-          texts.keySet().stream().anyMatch(text -> replaces(text, key.key())) || texts.containsKey(key.key());
+          texts.keySet().stream().anyMatch(text -> replaces(text, key.key()))
+              || texts.containsKey(key.key());
       if (!isReplaced) {
         String text = raised.getOrDefault(key, key.defaultText());
         assumed.add(key.key() + " " + text);
@@ -375,12 +395,13 @@ public record ScenarioFile(
     for (String name : List.of(ROUND_TRIP, FSYNC)) {
       Quantiles.of(name, texts).map(Quantiles::assumed).ifPresent(assumed::addAll);
     }
-    return new ScenarioFile(replicas, scenario, effective, assumed, limits(defaults::contains), deployment);
+    return new ScenarioFile(
+        replicas, scenario, effective, assumed, limits(defaults::contains), deployment);
   }
 
   /**
-   * Whether {@code text} is the same delay as {@code key}, or a quantile of it, and so replaces that
-   * delay's median or spread.
+   * Whether {@code text} is the same delay as {@code key}, or a quantile of it, and so replaces
+   * that delay's median or spread.
    */
   private static boolean replaces(String text, String key) {
     Matcher quantile = Quantiles.KEY.matcher(text);

@@ -1,8 +1,8 @@
 package io.rvi.bench.review;
 
-import io.rvi.bench.model.Sizing;
 import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.bundle.Json;
+import io.rvi.bench.model.Sizing;
 import io.rvi.bench.model.Survival.PowerLoss;
 import io.rvi.bench.render.Block;
 import io.rvi.bench.render.Block.Items;
@@ -137,9 +137,16 @@ public final class Answer {
             .map(one -> new Timing(library, one, wanted))
             .allMatch(
                 one ->
-                    one.times().p99().at(wanted.p99Ms())
+                    one.times()
+                        .p99()
+                        .at(wanted.p99Ms())
                         .map(verdict -> verdict.status() != Status.OPEN)
-                        .orElseGet(() -> one.nearest().latency().filter(found -> found.time().source().decides()).isPresent()));
+                        .orElseGet(
+                            () ->
+                                one.nearest()
+                                    .latency()
+                                    .filter(found -> found.time().source().decides())
+                                    .isPresent()));
     return isAsked && !isAnswered ? LocalRun.advice(wanted, designs) : new Sentence();
   }
 

@@ -13,11 +13,14 @@ import java.util.stream.Stream;
  * shows latency if the reader gave a latency limit. Otherwise it shows stalls, in which the
  * protocols differ most.
  *
- * <p>Latencies are charted only if they were measured side by side. If no run that resembles the reader's system compares two designs, there is no chart.
+ * <p>Latencies are charted only if they were measured side by side. If no run that resembles the
+ * reader's system compares two designs, there is no chart.
  */
 record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) {
   Optional<Bars> bars() {
-    return (wanted.p99Ms() > 0 ? Stream.of(latencies(), stalls()) : Stream.of(stalls(), latencies()))
+    return (wanted.p99Ms() > 0
+            ? Stream.of(latencies(), stalls())
+            : Stream.of(stalls(), latencies()))
         .flatMap(Optional::stream)
         .filter(one -> one.readings().map(MeasuredFigure::cell).distinct().count() > 1)
         .findFirst();
@@ -25,12 +28,17 @@ record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) 
 
   private Optional<Bars> latencies() {
     CandidateTable listed = new CandidateTable(library, wanted);
-    List<Latency> all = listed.isNeeded() ? listed.latencies() :
-        comparable(designs.stream().flatMap(one -> one.latency().stream()).toList(), Latency::time);
+    List<Latency> all =
+        listed.isNeeded()
+            ? listed.latencies()
+            : comparable(
+                designs.stream().flatMap(one -> one.latency().stream()).toList(), Latency::time);
     Map<String, List<MeasuredFigure>> groups = new LinkedHashMap<>();
     groups.put("Median", all.stream().flatMap(one -> one.median().stream()).toList());
     groups.put("p99", all.stream().flatMap(one -> one.p99().stream()).toList());
-    String title = "Append latency" + (wanted.p99Ms() > 0 ? " against a p99 limit of " + Words.ms(wanted.p99Ms()) : "");
+    String title =
+        "Append latency"
+            + (wanted.p99Ms() > 0 ? " against a p99 limit of " + Words.ms(wanted.p99Ms()) : "");
     return all.stream()
         .findFirst()
         .map(first -> new Bars(title, "cluster", groups, first.network().words()));

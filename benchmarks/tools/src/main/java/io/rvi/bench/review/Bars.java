@@ -48,7 +48,8 @@ record Bars(
                         plot.add(
                             group,
                             bar.cell().backend(),
-                            Words.design(bar.cell()) + (hasSizes ? ", " + Words.size(bar.cell()) : ""),
+                            Words.design(bar.cell())
+                                + (hasSizes ? ", " + Words.size(bar.cell()) : ""),
                             bar.source().details().shown(bar.figure()))));
     return plot;
   }

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Sets the sizes that the reader's file lists side by side. The counts are by theory, and all latencies come from one run. */
+/**
+ * Sets the sizes that the reader's file lists side by side. The counts are by theory, and all
+ * latencies come from one run.
+ */
 record CandidateTable(Library library, Requirements wanted, List<Sizing> designs) {
   CandidateTable(Library library, Requirements wanted) {
     this(library, wanted, wanted.candidates().all(wanted.survival()));
@@ -28,7 +31,8 @@ record CandidateTable(Library library, Requirements wanted, List<Sizing> designs
             .flatMap(
                 one ->
                     new Nearest(library, one, wanted)
-                        .latency().filter(found -> Family.hasSize(found.time().cell(), one))
+                            .latency()
+                            .filter(found -> Family.hasSize(found.time().cell(), one))
                             .stream())
             .toList();
     return all.stream().filter(one -> one.network().equals(all.get(0).network())).toList();
@@ -36,7 +40,8 @@ record CandidateTable(Library library, Requirements wanted, List<Sizing> designs
 
   Matrix table() {
     List<List<Sentence>> rows = new ArrayList<>();
-    rows.add(row("Replica crashes survived", one -> Sentence.of("" + (one.replicas() - one.copies()))));
+    rows.add(
+        row("Replica crashes survived", one -> Sentence.of("" + (one.replicas() - one.copies()))));
     rows.add(row("Disk losses survived", one -> Sentence.of("" + (one.copies() - 1))));
     rows.add(row("Survives as required", one -> Sentence.of(survives(one) ? "yes" : "no")));
     List<Latency> latencies = latencies();

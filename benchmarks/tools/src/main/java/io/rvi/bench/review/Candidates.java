@@ -1,6 +1,5 @@
 package io.rvi.bench.review;
 
-import java.util.Collections;
 import io.rvi.api.Flush;
 import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.model.Sizing;
@@ -8,6 +7,7 @@ import io.rvi.bench.model.Survival;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.predict.Deployment;
 import io.rvi.spi.Setting;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

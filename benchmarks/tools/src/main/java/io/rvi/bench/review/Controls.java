@@ -65,7 +65,8 @@ record Controls(Requirements wanted) {
                                 0,
                                 0,
                                 wanted.load(),
-                                wanted.farRoundTripMs(), wanted.candidates())))
+                                wanted.farRoundTripMs(),
+                                wanted.candidates())))
         .toList();
   }
 

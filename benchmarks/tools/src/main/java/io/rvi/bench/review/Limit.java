@@ -1,9 +1,9 @@
 package io.rvi.bench.review;
 
-import io.rvi.bench.figure.LimitRule;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.figure.CitedFigure;
 import io.rvi.bench.figure.CitingRule;
+import io.rvi.bench.figure.LimitRule;
 import io.rvi.bench.render.Sentence;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +52,7 @@ record Limit(NavigableMap<Double, Verdict> steps) {
       CitedFigure figure, Sentence words, boolean canAdmit, boolean canReject, double timerMs) {
     static Measured p99(Source source, CitedFigure figure, Sentence words) {
       LimitRule rule = LimitRule.ofP99(figure, isSound(source, figure), source.isPooled(figure));
-return new Measured(figure, words, rule.canAdmit(), rule.canReject(), 0);
+      return new Measured(figure, words, rule.canAdmit(), rule.canReject(), 0);
     }
 
     /**

@@ -1,15 +1,15 @@
 package io.rvi.bench.review;
 
 import io.rvi.bench.config.CellKeys;
-import io.rvi.bench.link.RoundTrip;
-import io.rvi.bench.link.Delay;
-import io.rvi.bench.host.FsyncDelay;
-import java.util.Optional;
 import io.rvi.bench.figure.Digits;
+import io.rvi.bench.host.FsyncDelay;
+import io.rvi.bench.link.Delay;
+import io.rvi.bench.link.RoundTrip;
 import io.rvi.bench.report.ConditionsText;
 import io.rvi.bench.report.Subject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -182,19 +182,25 @@ record MeasuredNetwork(
     return !source.hasSimulatedDisk()
         || Math.abs(Math.log(wanted.fsyncMs() / source.fsyncMs())) <= Math.log(2)
         || (wanted.fsyncMs() > 0 && wanted.fsyncMs() == source.addedFsyncMs())
-        || wanted.candidates().text(FsyncDelay.KEY).map(FsyncDelay::parse).equals(Optional.of(source.fsyncDelay()));
+        || wanted
+            .candidates()
+            .text(FsyncDelay.KEY)
+            .map(FsyncDelay::parse)
+            .equals(Optional.of(source.fsyncDelay()));
   }
 
   /**
-   * Whether the run's delays vary as the reader's do. A p99 follows the rare delays, so one that was
-   * measured with other such delays decides nothing.
+   * Whether the run's delays vary as the reader's do. A p99 follows the rare delays, so one that
+   * was measured with other such delays decides nothing.
    */
   boolean hasTailsOf(Requirements wanted) {
     Candidates given = wanted.candidates();
     Optional<FsyncDelay> disk = given.text(FsyncDelay.KEY).map(FsyncDelay::parse);
-    Optional<Delay> link = given.text(CellKeys.ROUND_TRIP).map(RoundTrip::eachWay).map(Delay::parse);
+    Optional<Delay> link =
+        given.text(CellKeys.ROUND_TRIP).map(RoundTrip::eachWay).map(Delay::parse);
     return (disk.equals(Optional.of(source.fsyncDelay()))
-            || (isConstant(source.fsyncDelay()) && disk.stream().allMatch(MeasuredNetwork::isConstant)))
+            || (isConstant(source.fsyncDelay())
+                && disk.stream().allMatch(MeasuredNetwork::isConstant)))
         && (link.equals(source.linkDelay())
             || link.stream().allMatch(Delay.Constant.class::isInstance));
   }
@@ -210,7 +216,9 @@ record MeasuredNetwork(
         : source.linkDelay().map(oneWay -> oneWay.meanNs() * 2e-6).orElse(0.0);
   }
 
-  /** Names what the reader's own run simulated, such as {@code network and disk}. It may be empty. */
+  /**
+   * Names what the reader's own run simulated, such as {@code network and disk}. It may be empty.
+   */
   String simulated() {
     if (source.isPublished()) {
       return "";
@@ -227,7 +235,12 @@ record MeasuredNetwork(
    * the run is also met on the reader's hardware.
    */
   boolean canAdmit(Requirements wanted, boolean syncs) {
-    return compare(wanted, syncs, roundTripMs, source.fsyncMs(), (measured, given) -> given <= measured * TOLERANCE);
+    return compare(
+        wanted,
+        syncs,
+        roundTripMs,
+        source.fsyncMs(),
+        (measured, given) -> given <= measured * TOLERANCE);
   }
 
   /**
@@ -235,7 +248,12 @@ record MeasuredNetwork(
    * in the run is also missed on the reader's hardware.
    */
   boolean canReject(Requirements wanted, boolean syncs) {
-    return compare(wanted, syncs, asAsked(roundTripMs, addedMs()), asAsked(source.fsyncMs(), source.addedFsyncMs()), (measured, given) -> measured <= given * TOLERANCE);
+    return compare(
+        wanted,
+        syncs,
+        asAsked(roundTripMs, addedMs()),
+        asAsked(source.fsyncMs(), source.addedFsyncMs()),
+        (measured, given) -> measured <= given * TOLERANCE);
   }
 
   /** A simulated time counts as the one asked for, unless the machine added much to it. */
@@ -243,7 +261,12 @@ record MeasuredNetwork(
     return addedMs > 0 && areSimilar(measuredMs, addedMs) ? addedMs : measuredMs;
   }
 
-  private boolean compare(Requirements wanted, boolean syncs, double tripMs, double fsyncMs, BiPredicate<Double, Double> holds) {
+  private boolean compare(
+      Requirements wanted,
+      boolean syncs,
+      double tripMs,
+      double fsyncMs,
+      BiPredicate<Double, Double> holds) {
     return (wanted.roundTripMs() == 0
             ? distance(wanted) == 0
             : holds.test(tripMs, wanted.roundTripMs()))
@@ -255,6 +278,7 @@ record MeasuredNetwork(
         ? ""
         : ConditionsText.join(
             subject == Subject.ZONES && !source.isOnHosts() ? "simulated zones" : "",
-            (subject != Subject.ZONES && addedMs() > 0 ? "simulated round trip " : "round trip ") + Words.ms(Words.rough(roundTripMs)));
+            (subject != Subject.ZONES && addedMs() > 0 ? "simulated round trip " : "round trip ")
+                + Words.ms(Words.rough(roundTripMs)));
   }
 }

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  *       write time that is physically possible on the reader's hardware.
  *   <li>The run's round trip is within 1 ms or a factor of 1.25 of the reader's. If writes wait for
  *       an fsync, the same applies to the fsync time. A run on a simulated disk counts only if the
- *       reader gives an fsync time, and only if that value is within a factor of two of the
- *       disk's median.
+ *       reader gives an fsync time, and only if that value is within a factor of two of the disk's
+ *       median.
  *   <li>If the reader has several zones, the run did not use plain loopback.
  *   <li>The run's replica count is within two of the recommended one.
  *   <li>The reader's rate and record size are at most 1.25 times those of the run. If the reader's
@@ -34,11 +34,11 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>Among such runs, those with a round trip below 5 ms come first if the reader gave none. Next,
- * the reader's own VALID runs are preferred, and then the reader's other simulations. Among the best of these, a run that measured both
- * protocols wins, because only its times can be compared. After that, Kafka is preferred to rvi's
- * ISR, then a usual client to one with a single request in flight, and then a p99 to a median. Ties
- * go to a typical network, then to the rate that is nearest to the reader's, which may be a step of
- * a sweep, and then to the nearest replica count.
+ * the reader's own VALID runs are preferred, and then the reader's other simulations. Among the
+ * best of these, a run that measured both protocols wins, because only its times can be compared.
+ * After that, Kafka is preferred to rvi's ISR, then a usual client to one with a single request in
+ * flight, and then a p99 to a median. Ties go to a typical network, then to the rate that is
+ * nearest to the reader's, which may be a step of a sweep, and then to the nearest replica count.
  *
  * <p>A stall may be quoted from a run on any network, unless the reader's round trip and fsync time
  * add up to more than 5 ms. In that case, the run's hardware must resemble the reader's.
@@ -68,7 +68,10 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
   /** Returns the search for the other protocol's cluster that meets the same requirements. */
   private Optional<Nearest> rival() {
     Family other = Family.of(sizing) == Family.RAFT ? Family.ISR : Family.RAFT;
-    return wanted.candidates().chosen(other, wanted.survival()).map(one -> new Nearest(library, one, wanted));
+    return wanted
+        .candidates()
+        .chosen(other, wanted.survival())
+        .map(one -> new Nearest(library, one, wanted));
   }
 
   Optional<Latency> latency() {
@@ -103,7 +106,8 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
             system.roundTripMs(),
             wanted.fsyncMs(),
             wanted.survival().zones(),
-            wanted.load(), wanted.candidates()),
+            wanted.load(),
+            wanted.candidates()),
         absent -> candidates(system));
   }
 
@@ -115,7 +119,8 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
                     system.roundTripMs() == 0
                         && one.network.roundTripMs() >= MeasuredNetwork.DISTANT_MS)
             .thenComparing(one -> !one.time.source().decides())
-            .thenComparing(one -> !one.time.source().decides() && one.network.simulated().isEmpty());
+            .thenComparing(
+                one -> !one.time.source().decides() && one.network.simulated().isEmpty());
     Comparator<Latency> byPreference =
         byRelevance
             .thenComparing(one -> !Family.of(sizing).isProduct(one.time.cell()))
@@ -204,7 +209,8 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
         .map(
             network ->
                 Sentence.of(
-                    ("The run " + network.source().key() + " simulated this " + network.simulated()) + ", but has no reliable latency for this design."));
+                    ("The run " + network.source().key() + " simulated this " + network.simulated())
+                        + ", but has no reliable latency for this design."));
   }
 
   /** A rate that was missed with larger records may be within reach with the reader's. */
@@ -226,7 +232,10 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
   boolean isStallApart() {
     Optional<Source> own = stall().map(MeasuredFigure::source);
     return Family.of(sizing) == Family.ISR
-        && rival().flatMap(Nearest::stall).filter(raft -> !own.equals(Optional.of(raft.source()))).isPresent();
+        && rival()
+            .flatMap(Nearest::stall)
+            .filter(raft -> !own.equals(Optional.of(raft.source())))
+            .isPresent();
   }
 
   /**

@@ -52,7 +52,8 @@ public record Requirements(
   }
 
   Requirements with(Survival other) {
-    return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs, load, farRoundTripMs, candidates);
+    return new Requirements(
+        other, roundTripMs, fsyncMs, p99Ms, stallMs, load, farRoundTripMs, candidates);
   }
 
   /** Returns a lower bound on the latency of a write. The bound holds for the best leader. */

@@ -1,6 +1,5 @@
 package io.rvi.bench.review;
 
-import java.util.function.Function;
 import io.rvi.bench.figure.ResultId;
 import io.rvi.bench.model.Survival;
 import io.rvi.bench.model.Survival.PowerLoss;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -223,7 +223,9 @@ public final class Review {
     Controls controls = new Controls(wanted);
     Stream<Sentence> cited =
         Stream.concat(
-            Stream.of(appendix.cited(), answer(wanted).cited(), bars(answer(wanted))).flatMap(Function.identity()), drawn.map(MeasuredFigure::cite));
+            Stream.of(appendix.cited(), answer(wanted).cited(), bars(answer(wanted)))
+                .flatMap(Function.identity()),
+            drawn.map(MeasuredFigure::cite));
     return new Form(
         controls.fieldsets(), new PageData(library, controls).text(cited), List.of(box));
   }

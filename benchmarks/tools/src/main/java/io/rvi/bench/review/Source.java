@@ -135,8 +135,7 @@ public final class Source {
    * by the reader.
    */
   boolean decides() {
-    return !isPublished
-        && data.conditions().standing().validity() == Validity.VALID;
+    return !isPublished && data.conditions().standing().validity() == Validity.VALID;
   }
 
   String validity() {

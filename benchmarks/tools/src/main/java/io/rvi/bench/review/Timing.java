@@ -158,7 +158,11 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
    * leader can skip the round trip, because the run's commits needed that round trip.
    */
   private Measured ownLatency(MeasuredNetwork network, MeasuredFigure p99) {
-    Sentence words = inRun(p99, " had a p99 of ", p99.atRate().append(Sentence.of(network.simulated()).between(" on a simulated ", "")));
+    Sentence words =
+        inRun(
+            p99,
+            " had a p99 of ",
+            p99.atRate().append(Sentence.of(network.simulated()).between(" on a simulated ", "")));
     boolean isPossible = Figures.value(p99.figure()) >= wanted.writeMs(sizing);
     Load run = network.loadOf(p99);
     return on(network, wanted.forWrites(sizing), Measured.p99(p99.source(), p99.figure(), words))
@@ -177,8 +181,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
 
   private Stream<MeasuredNetwork> stallNetworks() {
     return Stream.concat(
-        ownNetworks().filter(one -> one.subject() == Subject.ZONES),
-        library.sources.stream().filter(Source::decides).map(MeasuredNetwork::ofCrashes))
+            ownNetworks().filter(one -> one.subject() == Subject.ZONES),
+            library.sources.stream().filter(Source::decides).map(MeasuredNetwork::ofCrashes))
         .filter(one -> !one.source().hasSimulatedDisk());
   }
 

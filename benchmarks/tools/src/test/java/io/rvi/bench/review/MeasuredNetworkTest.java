@@ -1,8 +1,8 @@
 package io.rvi.bench.review;
 
-import io.rvi.bench.link.RoundTrip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.link.RoundTrip;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,24 +1,24 @@
 package io.rvi.bench.review;
 
-import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.run.RunConfigReader;
-import io.rvi.bench.predict.Deployment;
 import static io.rvi.bench.review.MadeUpRun.ISR;
 import static io.rvi.bench.review.MadeUpRun.RAFT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.bundle.Json;
+import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.figure.Severity;
 import io.rvi.bench.model.Sizing;
 import io.rvi.bench.model.Survival;
 import io.rvi.bench.model.Survival.PowerLoss;
 import io.rvi.bench.model.Survival.ZoneLoss;
 import io.rvi.bench.plan.Cell;
+import io.rvi.bench.predict.Deployment;
 import io.rvi.bench.render.Sentence;
 import io.rvi.bench.render.TextRenderer;
 import io.rvi.bench.report.Subject;
 import io.rvi.bench.review.Limit.Status;
+import io.rvi.bench.run.RunConfigReader;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import java.util.EnumSet;
@@ -155,48 +155,82 @@ final class ReviewTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1ms, 1, MET, MISSED", "1ms, 0, OPEN, OPEN", "1ms, 5, OPEN, OPEN", "1ms + 30ms at 1%, 1, OPEN, OPEN"})
-  void shouldJudgeAP99OnASimulationOfTheReadersSystem(String delay, double fsyncMs, Status raft, Status isr) {
+  @CsvSource({
+    "1ms, 1, MET, MISSED",
+    "1ms, 0, OPEN, OPEN",
+    "1ms, 5, OPEN, OPEN",
+    "1ms + 30ms at 1%, 1, OPEN, OPEN"
+  })
+  void shouldJudgeAP99OnASimulationOfTheReadersSystem(
+      String delay, double fsyncMs, Status raft, Status isr) {
     Cell kafka = MadeUpRun.cell("kafka", 3, 2, Flush.EACH);
-    run.setting("roundTrip", "1.5ms").setting("fsyncDelay", delay).linkOverhead("500us").fsync("1400us");
+    run.setting("roundTrip", "1.5ms")
+        .setting("fsyncDelay", delay)
+        .linkOverhead("500us")
+        .fsync("1400us");
     Map.of(RAFT, 12.0, kafka, 32.0)
-        .forEach((cell, ms) -> run.time(cell, "jmh", "LatencyByReplicas.p50", ms / 2).time(cell, "jmh", "LatencyByReplicas.p99", ms));
+        .forEach(
+            (cell, ms) ->
+                run.time(cell, "jmh", "LatencyByReplicas.p50", ms / 2)
+                    .time(cell, "jmh", "LatencyByReplicas.p99", ms));
     Requirements wanted =
         new Requirements(new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.ALL), 1.5, fsyncMs, 15, 0);
 
     assertThat(status(Family.RAFT, wanted, run.own())).isEqualTo(raft);
     assertThat(status(Family.ISR, wanted, run.own())).isEqualTo(isr);
     String text = text(wanted, run.own());
-    assertThat(text.contains("p99 of 12 ms on a simulated network and disk")).isEqualTo(raft == Status.MET);
-    assertThat(text.contains("The latencies come from a simulated network and disk")).isEqualTo(fsyncMs == 1);
+    assertThat(text.contains("p99 of 12 ms on a simulated network and disk"))
+        .isEqualTo(raft == Status.MET);
+    assertThat(text.contains("The latencies come from a simulated network and disk"))
+        .isEqualTo(fsyncMs == 1);
     assertThat(text.contains("./rvi jmh")).isEqualTo(raft == Status.OPEN);
   }
 
   @Test
   void shouldSetTheListedSizesSideBySideInATableAndAChart() {
-    List<String> keys = List.of("backend=raft,kafka", "replicas=3,5", "flush=group", "roundTrip=1.5ms");
+    List<String> keys =
+        List.of("backend=raft,kafka", "replicas=3,5", "flush=group", "roundTrip=1.5ms");
     Deployment file =
-        Deployment.read(new RunConfigReader(List.of()), new ConfigSources(null, Map.of(), keys), List.of(), note -> {});
+        Deployment.read(
+            new RunConfigReader(List.of()),
+            new ConfigSources(null, Map.of(), keys),
+            List.of(),
+            note -> {});
     run.setting("roundTrip", "1.5ms");
-    Map.of(RAFT, 10.0, MadeUpRun.cell("raft", 5, 0, Flush.GROUP), 14.0,
-            MadeUpRun.cell("kafka", 3, 2, Flush.EACH), 30.0, MadeUpRun.cell("kafka", 5, 3, Flush.EACH), 40.0)
+    Map.of(
+            RAFT,
+            10.0,
+            MadeUpRun.cell("raft", 5, 0, Flush.GROUP),
+            14.0,
+            MadeUpRun.cell("kafka", 3, 2, Flush.EACH),
+            30.0,
+            MadeUpRun.cell("kafka", 5, 3, Flush.EACH),
+            40.0)
         .forEach(run::latency);
-    Requirements wanted = new Requirements(ZONE, 1.5, 0, 15, 0, Load.NONE, 0, new Candidates(file, "", Set.of()));
+    Requirements wanted =
+        new Requirements(ZONE, 1.5, 0, 15, 0, Load.NONE, 0, new Candidates(file, "", Set.of()));
 
     Map<String, String> files = new Review(List.of(run.own())).markdown(wanted, new Sentence());
 
     assertThat(text(wanted, run.own()).replaceAll(" +", " "))
-        .contains("Choose Raft, because", "p99, simulated 10 ms 14 ms 30 ms 40 ms", "p99 limit of 15 ms met undecided missed missed");
-    assertThat(files.get(Review.MARKDOWN)).contains("| Raft, 5 replicas |", "come from a simulated network");
-    assertThat(words(files.get("figures/recommended.svg"))).contains("p99 limit of 15 ms", "5 replicas, min ISR 3");
+        .contains(
+            "Choose Raft, because",
+            "p99, simulated 10 ms 14 ms 30 ms 40 ms",
+            "p99 limit of 15 ms met undecided missed missed");
+    assertThat(files.get(Review.MARKDOWN))
+        .contains("| Raft, 5 replicas |", "come from a simulated network");
+    assertThat(words(files.get("figures/recommended.svg")))
+        .contains("p99 limit of 15 ms", "5 replicas, min ISR 3");
   }
 
   @Test
   void shouldNameASimulationWhoseLatenciesAreInDoubt() {
-    run.setting("roundTrip", "1.5ms").time(RAFT, "jmh", "LatencyByReplicas.p50", 5, Mark.NOT_STEADY);
+    run.setting("roundTrip", "1.5ms")
+        .time(RAFT, "jmh", "LatencyByReplicas.p50", 5, Mark.NOT_STEADY);
 
     assertThat(text(new Requirements(ZONE, 1.5, 0, 15, 0), run.own()))
-        .contains("rvi:aaaaaaaaaaaa simulated this network, but has no reliable latency", "./rvi jmh");
+        .contains(
+            "rvi:aaaaaaaaaaaa simulated this network, but has no reliable latency", "./rvi jmh");
   }
 
   @Test
@@ -633,7 +667,8 @@ final class ReviewTest {
     String chart = "figures/recommended.svg";
     run.setting("failureDetection", "600ms").stalls(RAFT, 20, 600);
     assertThat(files(run.published())).as("one design compares nothing").doesNotContainKey(chart);
-    assertThat(words(files(run.stalls(ISR, 600, 700).published()).get(chart))).doesNotContain("controllers stayed up");
+    assertThat(words(files(run.stalls(ISR, 600, 700).published()).get(chart)))
+        .doesNotContain("controllers stayed up");
 
     assertThat(words(files(run.stalls(KAFKA, 600, 700).published()).get(chart)))
         .contains("Median write stall with failure detection 600ms", "controllers stayed up");

@@ -1,6 +1,5 @@
 package io.rvi.reference.kafka;
 
-import java.util.Optional;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.LogClient;
 import io.rvi.api.RequestFailedException;
@@ -12,6 +11,7 @@ import io.rvi.spi.attach.ExistingCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The operations that need Kafka's jars. The implementation runs in the class loader of those jars.

@@ -65,10 +65,12 @@ final class KafkaParity {
     long batch = KafkaSettings.number(producer, "batch.size");
     stated.put(ParityItem.BATCH_BYTES, Math.min(batch, NativeKeys.batchLimit(settings)) + "B");
     stated.put(
-        ParityItem.IN_FLIGHT, Long.toString(KafkaSettings.number(producer, KafkaSettings.IN_FLIGHT)));
+        ParityItem.IN_FLIGHT,
+        Long.toString(KafkaSettings.number(producer, KafkaSettings.IN_FLIGHT)));
     long buffer = KafkaSettings.number(producer, "buffer.memory");
     stated.put(
-        ParityItem.PENDING_BYTES, Math.min(buffer, settings.get(CommonSettings.PENDING_BYTES)) + "B");
+        ParityItem.PENDING_BYTES,
+        Math.min(buffer, settings.get(CommonSettings.PENDING_BYTES)) + "B");
     long deliveryMs = KafkaSettings.number(producer, "delivery.timeout.ms");
     if (deliveryMs != settings.get(CommonSettings.REQUEST_DEADLINE).toMillis()) {
       stated.put(ParityItem.REQUEST_DEADLINE, deliveryMs + "ms");

@@ -1,7 +1,5 @@
 package io.rvi.reference.kafka;
 
-import java.util.OptionalLong;
-import java.util.ArrayList;
 import io.rvi.api.Flush;
 import io.rvi.common.RetentionLimits;
 import io.rvi.spi.CommonSettings;
@@ -9,9 +7,11 @@ import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 

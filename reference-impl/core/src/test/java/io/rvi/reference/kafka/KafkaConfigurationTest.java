@@ -1,6 +1,5 @@
 package io.rvi.reference.kafka;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,7 +107,10 @@ final class KafkaConfigurationTest {
   void shouldStateANativeValueAsOtherBackendsStateTheirs(
       String key, String value, String common, String same) {
     ParityItem item =
-        Stream.of(ParityItem.values()).filter(one -> one.key().equals(common)).findAny().orElseThrow();
+        Stream.of(ParityItem.values())
+            .filter(one -> one.key().equals(common))
+            .findAny()
+            .orElseThrow();
 
     assertThat(KafkaParity.effective(settings(Map.of(key, value))))
         .containsEntry(item, ParityItem.ofCommon(settings(Map.of(common, same))).get(item));

@@ -253,9 +253,11 @@ public abstract class JmhAnalysis implements Analysis {
         ? Map.of()
         : Map.of(
             ScoresFile.NAME,
-            ScoresFile.json(JmhResults.asPrinted(run).scores(), asked.sharedParameters(run.settings())),
+            ScoresFile.json(
+                JmhResults.asPrinted(run).scores(), asked.sharedParameters(run.settings())),
             VisualizerFile.NAME,
-            VisualizerFile.json(results, asked.changedParameters(), asked.sharedParameters(run.settings())));
+            VisualizerFile.json(
+                results, asked.changedParameters(), asked.sharedParameters(run.settings())));
   }
 
   @Override

@@ -1,11 +1,11 @@
 package io.rvi.bench.experiment.jmh;
 
-import io.rvi.bench.analysis.LoadFigures;
 import static io.rvi.bench.analysis.PairedRatio.rounded;
 
 import io.rvi.bench.analysis.CrashCounts;
 import io.rvi.bench.analysis.FewRepetitions;
 import io.rvi.bench.analysis.Figures;
+import io.rvi.bench.analysis.LoadFigures;
 import io.rvi.bench.figure.Figure;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Rules;
@@ -171,7 +171,8 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
 
   /** Whether a cell of a paired benchmark missed its rate in any fork. */
   boolean missedRate(Cell cell) {
-    return combination.isPaired() && isSet(Labels.mark(label(cell, MainFigure.P50), Mark.SATURATED));
+    return combination.isPaired()
+        && isSet(Labels.mark(label(cell, MainFigure.P50), Mark.SATURATED));
   }
 
   private String label(Cell cell, MainFigure main) {
@@ -187,7 +188,8 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
     }
     if ((main.equals(MainFigure.P50) || main.equals(MainFigure.P99)) && missedRate(cell)) {
       // The other forks' values would describe only the clusters that happened to keep up.
-      Figure none = Figure.missing("ms", LoadFigures.RATE_MISSED).withMarks(List.of(Mark.SATURATED));
+      Figure none =
+          Figure.missing("ms", LoadFigures.RATE_MISSED).withMarks(List.of(Mark.SATURATED));
       return Optional.of(new Score(this, cell, main, none, List.of(), "averaged over forks"));
     }
     JsonNode metric = secondary(label(cell, main));

@@ -1,11 +1,11 @@
 package io.rvi.bench.experiment.jmh;
 
-import io.rvi.bench.bundle.RecordedSettings;
-import java.util.TreeMap;
 import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.RecordedSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**

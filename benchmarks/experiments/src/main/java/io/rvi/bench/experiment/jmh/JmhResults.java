@@ -1,8 +1,5 @@
 package io.rvi.bench.experiment.jmh;
 
-import io.rvi.bench.report.NodeNetwork;
-import java.util.Optional;
-import java.time.Duration;
 import io.rvi.bench.analysis.FigureIndex;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.analysis.RunData;
@@ -15,14 +12,17 @@ import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Rules;
 import io.rvi.bench.render.Block;
 import io.rvi.bench.report.ConditionsText;
+import io.rvi.bench.report.NodeNetwork;
 import io.rvi.bench.report.Summary;
 import io.rvi.bench.verify.RunVerdict;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -52,8 +52,10 @@ public final class JmhResults {
 
   private static final String SETTINGS = "settings";
 
-/** The notes' words for the benchmarks whose names do not appear in the table's rows. */
-private static final Map<String, String> LOADS = Map.of("FailuresTolerated", "Load during failures", "LatencyByReplicas", "Load for latencies");
+  /** The notes' words for the benchmarks whose names do not appear in the table's rows. */
+  private static final Map<String, String> LOADS =
+      Map.of(
+          "FailuresTolerated", "Load during failures", "LatencyByReplicas", "Load for latencies");
 
   /**
    * The maximum length of a variant, which is the suffix that lists parameter values in a figure
@@ -260,7 +262,12 @@ private static final Map<String, String> LOADS = Map.of("FailuresTolerated", "Lo
    * @param isCold see {@link JmhPlan#coldJvms}
    * @param isSound see {@link Summary#warnings}
    */
-  public List<Block> summary(List<String> changed, boolean isCold, boolean isSound, NodeNetwork network, Optional<Duration> p99Limit) {
+  public List<Block> summary(
+      List<String> changed,
+      boolean isCold,
+      boolean isSound,
+      NodeNetwork network,
+      Optional<Duration> p99Limit) {
     RunVerdict verdict = new RunVerdict();
     JmhAnalysis.judge(this, Losses.NONE, verdict);
     boolean isInvalid = verdict.validity() == Validity.INVALID;
@@ -270,13 +277,15 @@ private static final Map<String, String> LOADS = Map.of("FailuresTolerated", "Lo
         Summary.of(
                 planned.stream().flatMap(one -> one.cells().stream()).toList(),
                 new FigureIndex(scores().stream().map(Score::cited).toList())
-                    .withVariants(variantsInWords(List.of())), p99Limit,
+                    .withVariants(variantsInWords(List.of())),
+                p99Limit,
                 figure -> reasons.getOrDefault(figure.id(), Set.of()))
-            .ofEverySize().asAsked();
+            .ofEverySize()
+            .asAsked();
     List<Block> blocks = new ArrayList<>(summary.table());
     blocks.addAll(notes(changed, List.of(), false));
     blocks.add(new Block.Paragraph("Conditions: " + summary.network(network) + "."));
-blocks.add(new Block.Paragraph(summary.definitions()));
+    blocks.add(new Block.Paragraph(summary.definitions()));
     blocks.add(new Block.Items(summary.warnings(isSound)));
     return blocks;
   }
@@ -304,7 +313,9 @@ blocks.add(new Block.Paragraph(summary.definitions()));
               : "");
       words.removeIf(String::isEmpty);
       String subject =
-          ConditionsText.join(isOneBenchmark ? "Load" : LOADS.getOrDefault(one.name(), one.name()), variantInTable(one));
+          ConditionsText.join(
+              isOneBenchmark ? "Load" : LOADS.getOrDefault(one.name(), one.name()),
+              variantInTable(one));
       notes.add(subject + ": " + String.join(", ", words) + ".");
     }
     for (JmhEntry entry : entries) {

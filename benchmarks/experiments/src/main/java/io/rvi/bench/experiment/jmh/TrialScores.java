@@ -1,7 +1,5 @@
 package io.rvi.bench.experiment.jmh;
 
-import java.util.function.Predicate;
-import io.rvi.bench.plan.Layouts;
 import io.rvi.bench.analysis.CrashCounts;
 import io.rvi.bench.analysis.DecisionTables;
 import io.rvi.bench.analysis.Figures;
@@ -21,6 +19,7 @@ import io.rvi.bench.history.Checker;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.Layouts;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.plan.Rules;
 import io.rvi.bench.report.EndToEnd;
@@ -34,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;

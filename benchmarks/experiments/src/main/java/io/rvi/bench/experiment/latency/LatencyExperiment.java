@@ -206,7 +206,8 @@ public final class LatencyExperiment extends LatencyAnalysis implements Experime
 
   private static void checkDelay(RunConfig config, String name) {
     Duration detection = config.settingsOf(name).get(CommonSettings.FAILURE_DETECTION);
-    Optional<String> why = CellKeys.linkDelay(config).flatMap(delay -> tooDistant(delay, name, detection));
+    Optional<String> why =
+        CellKeys.linkDelay(config).flatMap(delay -> tooDistant(delay, name, detection));
     if (why.isPresent()) {
       throw config.refusal(CellKeys.ROUND_TRIP, why.get());
     }
@@ -222,13 +223,13 @@ public final class LatencyExperiment extends LatencyAnalysis implements Experime
     return meanNs <= most.toNanos()
         ? Optional.empty()
         : Optional.of(
-          String.format(
-              Locale.ROOT,
-              "the mean round trip of %.1f ms exceeds a quarter of failureDetection of %s, %d ms;"
-                  + " lower this or raise that",
-              meanNs / 1e6,
-              backend,
-              most.toMillis()));
+            String.format(
+                Locale.ROOT,
+                "the mean round trip of %.1f ms exceeds a quarter of failureDetection of %s, %d ms;"
+                    + " lower this or raise that",
+                meanNs / 1e6,
+                backend,
+                most.toMillis()));
   }
 
   @Override

@@ -1,10 +1,5 @@
 package io.rvi.bench.experiment.jmh;
 
-import io.rvi.bench.figure.Validity;
-import java.time.Duration;
-import java.util.Optional;
-import io.rvi.bench.bundle.RecordedEnvironment.Nodes;
-import io.rvi.bench.report.NodeNetwork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
@@ -13,9 +8,11 @@ import io.rvi.api.Flush;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RecordedEnvironment.Nodes;
 import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.figure.Problem;
 import io.rvi.bench.figure.Severity;
+import io.rvi.bench.figure.Validity;
 import io.rvi.bench.finding.Findings;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.Cell;
@@ -23,14 +20,17 @@ import io.rvi.bench.plan.LoadSpec;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.plan.Plans;
 import io.rvi.bench.render.TextRenderer;
+import io.rvi.bench.report.NodeNetwork;
 import io.rvi.bench.verify.RunVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -43,8 +43,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Tests how JMH's JSON is turned into figures, tables, the scores file and the verdict. */
 final class JmhResultsTest {
-private static final NodeNetwork LOOPBACK = new NodeNetwork(Nodes.LOCAL, Optional.empty(), Optional.empty());
-
+  private static final NodeNetwork LOOPBACK =
+      new NodeNetwork(Nodes.LOCAL, Optional.empty(), Optional.empty());
 
   private static final Cell ISR = cell("isr");
   private static final Combination PAIRED =
@@ -175,43 +175,60 @@ private static final NodeNetwork LOOPBACK = new NodeNetwork(Nodes.LOCAL, Optiona
     ArrayNode entries = Json.object().arrayNode();
     for (double least : List.of(1.0, 2.0)) {
       Map<String, String> settings = Map.of("settings", "isr:min.insync.replicas=" + (int) least);
-      Combination one = new Combination(FAILURES.benchmark(), settings, List.of(cell("raft")), 5); planned.add(one);
+      Combination one = new Combination(FAILURES.benchmark(), settings, List.of(cell("raft")), 5);
+      planned.add(one);
       ObjectNode entry = entry(one, Map.of("outage", Collections.nCopies(5, least * 100)));
       ObjectNode counts = entry.withObject("/secondaryMetrics");
-      metric(counts.putObject("writesResumeAfter"), "crashes", Collections.nCopies(5, 1.0)); metric(counts.putObject("permanentLoss"), "crashes", Collections.nCopies(5, least));
+      metric(counts.putObject("writesResumeAfter"), "crashes", Collections.nCopies(5, 1.0));
+      metric(counts.putObject("permanentLoss"), "crashes", Collections.nCopies(5, least));
       entries.add(entry);
     }
 
     assertThat(lines(new JmhResults(planned, entries), false))
-        .containsOnlyOnce(
-            "Crashes survived|1",
-            "Disk losses survived, worst case|1 or 2").anyMatch(line -> line.startsWith("Stall: leader crash|100 ms"))
+        .containsOnlyOnce("Crashes survived|1", "Disk losses survived, worst case|1 or 2")
+        .anyMatch(line -> line.startsWith("Stall: leader crash|100 ms"))
         .anyMatch(line -> line.contains("Min ISR does not affect raft"))
         .noneMatch(line -> line.contains("min.insync.replicas") || line.contains("200 ms"));
   }
 
   @Test
-void shouldPutCountsOfOneForkBesideCitableLatenciesWithoutADagger() {
-Combination counts = new Combination(FAILURES.benchmark(), Map.of("backend", "isr"), List.of(ISR), 1);
-Combination latency = new Combination(PAIRED.benchmark(), PAIRED.params(), PAIRED.cells(), 5);
-ObjectNode counted = entry(counts, Map.of("outage", List.of(700.0)));
-metric(counted.withObject("/secondaryMetrics").putObject("writesResumeAfter"), "crashes", List.of(2.0));
-List<Double> fast = List.of(4.0, 4.1, 4.2, 4.1, 4.0);
-List<Double> slow = List.of(40.0, 41.0, 42.0, 41.0, 40.0);
-ObjectNode timed = entry(latency, Map.of("isr.n3.p50", fast, "raft.n3.p50", fast, "isr.n3.p99", slow, "raft.n3.p99", fast));
-JmhResults results = new JmhResults(List.of(counts, latency), Json.object().arrayNode().add(counted).add(timed));
-NodeNetwork network = new NodeNetwork(Nodes.LOCAL, Optional.of("1.5ms"), Optional.empty());
-RunVerdict verdict = new RunVerdict();
-JmhAnalysis.judge(results, Losses.NONE, verdict);
+  void shouldPutCountsOfOneForkBesideCitableLatenciesWithoutADagger() {
+    Combination counts =
+        new Combination(FAILURES.benchmark(), Map.of("backend", "isr"), List.of(ISR), 1);
+    Combination latency = new Combination(PAIRED.benchmark(), PAIRED.params(), PAIRED.cells(), 5);
+    ObjectNode counted = entry(counts, Map.of("outage", List.of(700.0)));
+    metric(
+        counted.withObject("/secondaryMetrics").putObject("writesResumeAfter"),
+        "crashes",
+        List.of(2.0));
+    List<Double> fast = List.of(4.0, 4.1, 4.2, 4.1, 4.0);
+    List<Double> slow = List.of(40.0, 41.0, 42.0, 41.0, 40.0);
+    ObjectNode timed =
+        entry(
+            latency,
+            Map.of(
+                "isr.n3.p50", fast, "raft.n3.p50", fast, "isr.n3.p99", slow, "raft.n3.p99", fast));
+    JmhResults results =
+        new JmhResults(List.of(counts, latency), Json.object().arrayNode().add(counted).add(timed));
+    NodeNetwork network = new NodeNetwork(Nodes.LOCAL, Optional.of("1.5ms"), Optional.empty());
+    RunVerdict verdict = new RunVerdict();
+    JmhAnalysis.judge(results, Losses.NONE, verdict);
 
-assertThat(verdict.validity()).isEqualTo(Validity.VALID);
-assertThat(String.join("\n", TextRenderer.render(results.summary(List.of(), false, true, network, Optional.of(Duration.ofMillis(15))), 200)))
-.containsSubsequence("Crashes survived", "Median latency", "p99 latency", "a simulated round trip of 1.5ms")
-.containsPattern("p99 limit of 15 ms +missed +met")
-.doesNotContain("†", "Stall");
-}
+    assertThat(verdict.validity()).isEqualTo(Validity.VALID);
+    assertThat(
+            String.join(
+                "\n",
+                TextRenderer.render(
+                    results.summary(
+                        List.of(), false, true, network, Optional.of(Duration.ofMillis(15))),
+                    200)))
+        .containsSubsequence(
+            "Crashes survived", "Median latency", "p99 latency", "a simulated round trip of 1.5ms")
+        .containsPattern("p99 limit of 15 ms +missed +met")
+        .doesNotContain("†", "Stall");
+  }
 
-private static JmhResults varied(String... settings) {
+  private static JmhResults varied(String... settings) {
     List<Combination> planned =
         Stream.of(settings)
             .map(
@@ -225,7 +242,9 @@ private static JmhResults varied(String... settings) {
   }
 
   private static List<String> rows(JmhResults results) {
-    return TextRenderer.render(results.summary(List.of(), false, true, LOOPBACK, Optional.empty()), 200).stream()
+    return TextRenderer.render(
+            results.summary(List.of(), false, true, LOOPBACK, Optional.empty()), 200)
+        .stream()
         .filter(line -> line.contains("median latency"))
         .map(line -> line.strip().replaceFirst(" {2,}.*", ""))
         .toList();
@@ -531,7 +550,9 @@ private static JmhResults varied(String... settings) {
   }
 
   private static List<String> lines(JmhResults results, boolean isCold) {
-    return TextRenderer.render(results.summary(List.of("consumers"), isCold, true, LOOPBACK, Optional.empty()), 200).stream()
+    return TextRenderer.render(
+            results.summary(List.of("consumers"), isCold, true, LOOPBACK, Optional.empty()), 200)
+        .stream()
         .map(line -> line.strip().replaceAll(" {2,}", "|"))
         .toList();
   }

@@ -1,8 +1,5 @@
 package io.rvi.reference.kafka.adapter;
 
-import kafka.server.KafkaConfig;
-import java.util.Properties;
-import java.util.Optional;
 import io.rvi.api.LogClient;
 import io.rvi.reference.kafka.KafkaAdapter;
 import io.rvi.reference.kafka.KafkaSettings;
@@ -19,6 +16,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import kafka.server.KafkaConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;

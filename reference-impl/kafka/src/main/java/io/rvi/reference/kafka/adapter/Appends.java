@@ -1,13 +1,12 @@
 package io.rvi.reference.kafka.adapter;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.rvi.reference.kafka.KafkaSettings;
-import io.rvi.api.TopicDescription;
 import io.rvi.api.Appended;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.LogException;
 import io.rvi.api.NotCommittedException;
+import io.rvi.api.TopicDescription;
 import io.rvi.api.UnknownOutcomeException;
+import io.rvi.reference.kafka.KafkaSettings;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
@@ -20,6 +19,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.BufferExhaustedException;
@@ -356,8 +356,9 @@ final class Appends implements AutoCloseable {
     void expire() {
       if (!isDone()) {
         completeExceptionally(
-            lane.explain(new UnknownOutcomeException(
-                ErrorCode.DEADLINE_EXCEEDED, "no acknowledgement within request.deadline")));
+            lane.explain(
+                new UnknownOutcomeException(
+                    ErrorCode.DEADLINE_EXCEEDED, "no acknowledgement within request.deadline")));
       }
     }
   }

@@ -161,7 +161,8 @@ final class Topics implements AutoCloseable {
   TopicDescription.Partition partition(String topic, int partition, boolean refresh)
       throws IOException, InterruptedException {
     Described known = refresh ? null : latest.get(topic);
-    List<TopicDescription.Partition> all = (known == null ? describe(topic) : known.topic()).partitions();
+    List<TopicDescription.Partition> all =
+        (known == null ? describe(topic) : known.topic()).partitions();
     if (partition < 0 || partition >= all.size()) {
       throw new RequestFailedException(
           ErrorCode.UNKNOWN_PARTITION,
