@@ -1,7 +1,7 @@
 package io.rvi.bench.bundle;
 
 import io.rvi.bench.host.FsyncDelay;
-import io.rvi.bench.link.RoundTrip;
+import io.rvi.bench.model.RoundTrip;
 import io.rvi.bench.plan.Workload;
 import io.rvi.spi.SettingType;
 import java.time.Duration;

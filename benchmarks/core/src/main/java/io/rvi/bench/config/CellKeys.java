@@ -1,7 +1,7 @@
 package io.rvi.bench.config;
 
 import io.rvi.bench.link.Delay;
-import io.rvi.bench.link.RoundTrip;
+import io.rvi.bench.model.RoundTrip;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;

@@ -300,6 +300,11 @@ public record Rules(int version) {
     return version >= 20;
   }
 
+  /** Whether Kafka's producer has one request in flight with fsync, unless the user set more. */
+  public boolean limitsKafkaWithFsync() {
+    return version >= 20;
+  }
+
   /** Whether a trial that is void before its fault is replaced. */
   public boolean replacesVoidTrials() {
     return version >= 19;

@@ -3,7 +3,7 @@ package io.rvi.bench.report;
 import io.rvi.bench.bundle.RecordedEnvironment.Nodes;
 import io.rvi.bench.figure.CitedFigure;
 import io.rvi.bench.link.Delay;
-import io.rvi.bench.link.RoundTrip;
+import io.rvi.bench.model.RoundTrip;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -159,6 +159,11 @@ record MeasuredFigure(Source source, Cell cell, CitedFigure figure) {
   }
 
   boolean hasOneRequestInFlight() {
-    return "1".equals(cell.settings().get(CommonSettings.IN_FLIGHT.key()));
+    String given = cell.settings().get(CommonSettings.IN_FLIGHT.key());
+    return given == null
+        ? Family.ISR.isProduct(cell)
+            && Family.syncs(cell)
+            && source.data().rules().limitsKafkaWithFsync()
+        : given.equals("1");
   }
 }

@@ -4,7 +4,7 @@ import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.figure.Digits;
 import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.link.Delay;
-import io.rvi.bench.link.RoundTrip;
+import io.rvi.bench.model.RoundTrip;
 import io.rvi.bench.report.ConditionsText;
 import io.rvi.bench.report.Subject;
 import java.util.ArrayList;

@@ -81,7 +81,7 @@ final class Words {
         : size(cell);
   }
 
-  /** One request in flight can limit the rate, and is no client's default. */
+  /** One request in flight can limit the rate, and is not Kafka's own default. */
   static String inFlight(MeasuredFigure reading) {
     return reading.hasOneRequestInFlight() ? "one request in flight" : "";
   }

@@ -2,7 +2,7 @@ package io.rvi.bench.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.link.RoundTrip;
+import io.rvi.bench.model.RoundTrip;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -18,6 +18,7 @@ import io.rvi.bench.render.Block;
 import io.rvi.bench.render.Section;
 import io.rvi.bench.report.Analysis;
 import io.rvi.bench.report.EndToEnd;
+import io.rvi.bench.report.MissedLoads;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.verify.CellVerdict;
 import io.rvi.bench.verify.RawCheck;
@@ -279,8 +280,23 @@ public abstract class JmhAnalysis implements Analysis {
     if (!asked.conditions().isEmpty()) {
       notes.add(new Block.Paragraph("JMH ran with " + String.join(", ", asked.conditions()) + "."));
     }
-    return notes.isEmpty()
-        ? List.of()
-        : List.of(new Section(Score.JMH, TITLE, notes).onFirstScreen());
+    List<Section> sections = new ArrayList<>(missedLoads(run).sections("Missed rates"));
+    if (!notes.isEmpty()) {
+      sections.add(new Section(Score.JMH, TITLE, notes).onFirstScreen());
+    }
+    return sections;
+  }
+
+  private static MissedLoads missedLoads(RunData run) {
+    JmhResults results = JmhResults.of(run);
+    MissedLoads missed =
+        new MissedLoads(
+            results.planned().stream().flatMap(one -> one.cells().stream()).toList(), false);
+    for (JmhEntry entry : results.entries()) {
+      entry.combination().cells().stream()
+          .filter(entry::missedRate)
+          .forEach(cell -> missed.add(cell, PooledTail.loads(run, entry, cell)));
+    }
+    return missed;
   }
 }

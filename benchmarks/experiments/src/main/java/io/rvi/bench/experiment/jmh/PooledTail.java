@@ -44,6 +44,15 @@ record PooledTail(Score score, long operations) {
         .tails();
   }
 
+  /** Returns one load of a cell from each fork, or none if the forks cannot be pooled. */
+  static List<LoadFinding> loads(RunData run, JmhEntry entry, Cell cell) {
+    return loads(forks(run, entry), cell);
+  }
+
+  private static List<LoadFinding> loads(List<Fork> forks, Cell cell) {
+    return forks.stream().flatMap(fork -> fork.findings.loads(cell.name()).stream()).toList();
+  }
+
   private static Stream<PooledTail> of(RunData run, JmhEntry entry) {
     List<Fork> forks = forks(run, entry);
     LoadFigures rules = new LoadFigures(run.plan());
@@ -88,8 +97,7 @@ record PooledTail(Score score, long operations) {
 
   private static Optional<PooledTail> ofBackend(
       JmhEntry entry, Cell cell, List<Fork> forks, LoadFigures rules) {
-    List<LoadFinding> loads =
-        forks.stream().flatMap(fork -> fork.findings.loads(cell.name()).stream()).toList();
+    List<LoadFinding> loads = loads(forks, cell);
     return PooledPercentile.p99(loads, rules)
         .filter(p99 -> !entry.missedRate(cell))
         .map(p99 -> entry.rules().countsMarkedForks() ? withMarkedForks(p99, loads) : p99)

@@ -1,7 +1,8 @@
-package io.rvi.bench.link;
+package io.rvi.bench.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.link.Delay;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,4 +1,4 @@
-package io.rvi.bench.link;
+package io.rvi.bench.model;
 
 import io.rvi.spi.SettingType;
 import java.math.BigDecimal;
@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * Converts between a round trip and the delay of each of its directions. Both texts must be valid
- * for {@link Delay#parse}, and must not name a recording.
+ * for {@code Delay.parse}, and must not name a recording.
  */
 public final class RoundTrip {
   /** A whole argument that ends in a unit, which a sigma does not. */
