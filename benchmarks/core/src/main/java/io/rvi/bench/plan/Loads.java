@@ -37,7 +37,7 @@ public final class Loads {
   private static final int OWN_PART = 6;
 
   /** The number of operations that start at once in {@link Workload.Rhythm#BURSTS}. */
-  private static final int BURST = 10;
+  public static final int BURST = 10;
 
   /**
    * The maximum number of rounds at saturation. It is low because each round needs time to fill the

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 /** The limit that the user set for the p99, and the words for how each design stands to it. */
 record P99Limit(Duration limit) {
+  /** What a cell of the table says of one design. */
   enum Verdict {
     MET("met"),
     MISSED("missed"),

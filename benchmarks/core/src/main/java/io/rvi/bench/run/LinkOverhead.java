@@ -17,7 +17,7 @@ import java.time.Duration;
  * <p>If {@code environment.json} lacks this section, {@code review} assumes that proxies add only
  * the configured delay.
  */
-record LinkOverhead(int version, double medianUs) {
+public record LinkOverhead(int version, double medianUs) {
   /**
    * The delay to measure with. It is not a whole number of milliseconds, so that a coarse timer
    * becomes visible.
@@ -33,6 +33,10 @@ record LinkOverhead(int version, double medianUs) {
       excessUs(survey, relays, DELAY_NS / 40);
       return new LinkOverhead(1, excessUs(survey, relays, DELAY_NS));
     }
+  }
+
+  public Duration median() {
+    return Duration.ofNanos(Math.round(1e3 * medianUs));
   }
 
   private static double excessUs(Survey survey, Relays relays, long delayNs)

@@ -214,6 +214,7 @@ public final class JmhParameters {
   public List<Assignment> forkKeys() {
     Origin origin = new Origin(Origin.Kind.COMMAND_LINE, "");
     return layers.assignments(List.of()).stream()
+        .filter(one -> one.origin().isUsers())
         .filter(
             one ->
                 FORK_KEYS.entrySet().stream()
@@ -257,7 +258,7 @@ public final class JmhParameters {
       return "not used, because only \"rvi jmh\" writes a bundle";
     }
     if (key.equals(RunKeys.PRESET.key())) {
-      return "JMH uses only the preset's network, disk and backend settings";
+      return "JMH uses only the preset's backend settings";
     }
     return layers.backends().stream().anyMatch(backend -> key.startsWith(backend + "."))
         ? "not used, because that backend is not selected"

@@ -17,6 +17,7 @@ import io.rvi.bench.os.PrivateText;
 import io.rvi.bench.remote.Fleet;
 import io.rvi.bench.render.TextRenderer;
 import io.rvi.bench.report.NodeNetwork;
+import io.rvi.bench.run.LinkOverhead;
 import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.terminal.Terminal;
 import io.rvi.bench.trial.LostRecordsException;
@@ -29,6 +30,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -65,6 +67,9 @@ final class JmhSession {
   /** The result bundle, or null if the command writes no bundle. */
   private @Nullable JmhBundle bundle;
 
+  /** What the simulation adds to a round trip. Null if there is none, or a bundle records it. */
+  private @Nullable Duration linkOverhead;
+
   JmhSession(Terminal terminal, String launcher, PlannedCommand planned, List<String> warnings) {
     this.terminal = terminal;
     this.launcher = launcher;
@@ -96,6 +101,9 @@ final class JmhSession {
   /** Runs JMH and prints a summary, without writing a bundle. Returns the exit code. */
   int run() throws IOException, RunnerException, StartException, InterruptedException {
     Preflight.connect(options).close();
+    if (options.roundTrip().isPresent() && !isRemote()) {
+      linkOverhead = LinkOverhead.measure().median();
+    }
     return execute();
   }
 
@@ -359,13 +367,18 @@ final class JmhSession {
   private List<String> summary(Collection<RunResult> results, boolean isSound) {
     List<String> changed = planned.changedParameters();
     boolean isCold = planned.measuresColdJvms();
-    boolean isRemote = planned.cells().stream().anyMatch(cell -> cell.topology().isRemote());
     NodeNetwork network =
         new NodeNetwork(
-            isRemote ? Nodes.ON_HOSTS : Nodes.LOCAL, options.roundTrip(), Optional.empty());
+            isRemote() ? Nodes.ON_HOSTS : Nodes.LOCAL,
+            options.roundTrip(),
+            Optional.ofNullable(linkOverhead));
     return TextRenderer.render(
         parse(results).summary(changed, isCold, isSound, network, options.p99Limit()),
         terminal.columns());
+  }
+
+  private boolean isRemote() {
+    return planned.cells().stream().anyMatch(cell -> cell.topology().isRemote());
   }
 
   private void show(List<String> summary) {

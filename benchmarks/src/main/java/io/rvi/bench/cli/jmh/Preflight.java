@@ -97,7 +97,8 @@ final class Preflight {
   }
 
   private void checkPlan(PlannedCommand planned) {
-    if (planned.combinations().isEmpty()) {
+    boolean lacksLatency = planned.combinations().stream().noneMatch(Combination::isPaired);
+    if (planned.combinations().isEmpty() || (options.isDefault() && lacksLatency)) {
       Skip.errors(planned.skips()).forEach(problems::add);
     }
     if (FsyncDelay.delays(options.fsyncDelay())) {

@@ -3,6 +3,8 @@ package io.rvi.bench.cli.jmh;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.figure.CitingRule;
 import io.rvi.bench.jmh.InterleavedPlan;
+import io.rvi.bench.plan.Loads;
+import io.rvi.bench.plan.Workload;
 import io.rvi.bench.stats.SampleSize;
 import java.util.List;
 import java.util.OptionalInt;
@@ -17,6 +19,9 @@ final class ShortestLoads {
 
   /** At one append a second, five forks of this length have a p99. */
   private static final int SECONDS_MAX = 600;
+
+  /** A random count of appends practically never falls this many standard deviations short. */
+  private static final int DEVIATIONS = 4;
 
   private ShortestLoads() {}
 
@@ -43,9 +48,15 @@ final class ShortestLoads {
   private static boolean carriesP99(Combination one, int seconds, boolean isPooled) {
     int rate = one.number("ratePerSecond");
     int rounds = InterleavedPlan.rounds(rate, seconds);
-    // A slice holds a whole number of appends.
-    long perFork = (long) rate * seconds / rounds * rounds;
+    String arrivals = one.params().getOrDefault("arrivals", "");
+    Workload.Rhythm rhythm = InterleavedPlan.appends(arrivals, Workload.Layout.SINGLE).rhythm();
+    // A slice holds a whole number of appends, or of bursts.
+    int group = rhythm == Workload.Rhythm.BURSTS ? Loads.BURST : 1;
+    long perSlice = (long) rate * seconds / rounds / group * group;
     int forks = isPooled ? Math.max(one.forks(), CitingRule.MEASUREMENTS_MIN) : 1;
-    return SampleSize.carries(0.99, perFork * forks);
+    long expected = perSlice * rounds * forks;
+    double margin =
+        rhythm == Workload.Rhythm.POISSON ? DEVIATIONS * Math.sqrt((double) expected) : 0;
+    return SampleSize.carries(0.99, Math.max(0, expected - (long) margin));
   }
 }

@@ -8,7 +8,9 @@ import io.rvi.bench.config.JmhRequest.Benchmark;
 import io.rvi.bench.config.OneJvm;
 import io.rvi.bench.config.Problems;
 import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.jmh.LatencyByReplicas;
 import io.rvi.bench.jmh.OpenLoopLatency;
+import io.rvi.bench.plan.Cell;
 import io.rvi.spi.Setting;
 import java.util.List;
 import java.util.Set;
@@ -19,12 +21,12 @@ import java.util.function.Predicate;
  * A warning would leave a table that answers another question than the file asks.
  */
 final class UnappliedKeys {
-  /** The keys that describe the servers of a run, which a benchmark chooses by itself. */
+  /** The keys that describe the clusters of a run, and that no benchmark reads. */
   private static final List<Setting<?>> ONLY_IN_RUNS =
       List.of(
           RunKeys.NODE_HEAP,
           RunKeys.OPTIMIZING_COMPILER,
-          RunKeys.COMPILE_THRESHOLD_PERCENT,
+          RunKeys.FLUSH_REPLICAS,
           RunKeys.ZOOKEEPER,
           OneJvm.KEY,
           FaultsKey.KEY);
@@ -49,7 +51,27 @@ final class UnappliedKeys {
         problems.add(layers.at(key) + "JMH cannot apply it; remove the key, or use \"rvi run\"");
       }
     }
-    if (CellKeys.linkDelay(layers.value(CellKeys.ROUND_TRIP)).isPresent()) {
+    if (keys.isChanged(CellKeys.MIN_IN_SYNC)) {
+      problems.add(
+          layers.at(CellKeys.MIN_IN_SYNC) + "JMH cannot apply it; write " + Cell.MIN_IN_SYNC);
+    }
+    if (layers.isUsers(RunKeys.COMPILE_THRESHOLD_PERCENT)) {
+      int percent = layers.value(RunKeys.COMPILE_THRESHOLD_PERCENT);
+      request.benchmarks().stream()
+          .filter(one -> !request.isDefault() || one.name().equals(DefaultBenchmarks.LATENCY))
+          .filter(one -> thresholdPercent(one) != percent)
+          .findFirst()
+          .ifPresent(
+              one ->
+                  problems.add(
+                      layers.at(RunKeys.COMPILE_THRESHOLD_PERCENT)
+                          + one.name()
+                          + " cannot apply it, and runs at "
+                          + thresholdPercent(one)
+                          + "; remove the key"));
+    }
+    if (layers.isUsers(CellKeys.ROUND_TRIP)
+        && CellKeys.linkDelay(layers.value(CellKeys.ROUND_TRIP)).isPresent()) {
       keys.refuseIn(CellKeys.ROUND_TRIP, one -> !DELAY_LINKS.contains(one.name()));
     }
     if (keys.isChanged(CellKeys.ARRIVALS)) {
@@ -60,6 +82,11 @@ final class UnappliedKeys {
               one.parameters().contains(RunKeys.RATE_PER_SECOND.key())
                   && !one.parameters().contains(CellKeys.ARRIVALS.key()));
     }
+  }
+
+  private static long thresholdPercent(Benchmark one) {
+    boolean isLowered = one.name().equals(DefaultBenchmarks.LATENCY);
+    return Math.round(100 * (isLowered ? LatencyByReplicas.THRESHOLDS : 1));
   }
 
   private boolean isChanged(Setting<?> key) {

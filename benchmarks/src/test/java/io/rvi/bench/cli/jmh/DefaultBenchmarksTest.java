@@ -61,6 +61,8 @@ final class DefaultBenchmarksTest {
     "ratePerSecond: 2000, true, 4",
     "ratePerSecond: 10, true, 60",
     "ratePerSecond: 100, false, 30",
+    "arrivals: poisson, true, 5",
+    "arrivals: bursts, true, 5",
     "duration: 9s, true, 9"
   })
   void shouldMeasureJustLongEnoughForAP99(String yaml, boolean writesBundle, int seconds)
@@ -95,6 +97,12 @@ final class DefaultBenchmarksTest {
         .contains("-p fsyncDelay=1ms -p p99=15ms -p roundTrip=1.5ms");
   }
 
+  @Test
+  void shouldTakeNoRoundTripFromAPreset() throws Exception {
+    assertThat(plan("preset: three-zones", "FailuresTolerated").options().linkDelay()).isEmpty();
+    assertThat(warnings).anyMatch(one -> one.contains("only the preset's backend settings"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -105,6 +113,9 @@ final class DefaultBenchmarksTest {
           roundTrip: 200ms   | LatencyByReplicas         | exceeds a quarter of failureDetection
           arrivals: poisson  | Failover                  | Failover cannot apply it
           partitions: 4      | AppendLatency ReadLatency | partitions: ReadLatency cannot apply it
+          minInSync: 2       | -f 5                      | write min.insync.replicas
+          consumers: 2       | -p partitions=1           | cannot run consumers=2
+          compileThresholdPercent: 100 | -f 5            | cannot apply it, and runs at 25
           nodeHeap: 2GiB     | -f 5                      | JMH cannot apply it
           zookeeper: a:2181  | -f 5                      | JMH cannot apply it
           """)
