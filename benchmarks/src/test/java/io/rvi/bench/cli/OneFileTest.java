@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests that the file of a run also serves {@code review} and {@code predict}. */
@@ -74,6 +75,8 @@ final class OneFileTest {
           flush: each                              | flush       | write group
           recordBytes: 1KiB                        | recordBytes | set ratePerSecond
           recordBytes: [1KiB, 2KiB]                | recordBytes | one size
+          backend: [isr, kafka], isr.min.insync.replicas: 3, kafka.min.insync.replicas: 1 | isr.min.insync.replicas | differs between
+          backend: [isr, kafka], kafka.min.insync.replicas: 2 | kafka.min.insync.replicas | differs between
           replicas: [1, 2], min.insync.replicas: 3 | replicas    | min.insync.replicas
           """)
   void shouldRefuseAKeyThatAReviewCannotApply(String keys, String key, String remedy)
@@ -105,6 +108,102 @@ final class OneFileTest {
     assertThat(rvi.run(0, "predict", file))
         .contains("The waits of raft at n = 3 exceed the p99 limit of 15 ms")
         .doesNotContain("isr m=");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          backend: kafka, replicas: [3, 5], min.insync.replicas: [1, 3] | ISR design that survives has 5 replicas at min ISR 3 and 3 controllers, but 3 replicas at min ISR 2 would do.
+          replicas: 5                                   | Raft design that survives has 5 replicas with fsync, but 3 replicas would do.
+          backend: kafka, ratePerSecond: 2000           | Load 2000 records/s of 1024 B
+          backend: [isr, kafka], min.insync.replicas: 2 | Kafka stands for isr
+          """)
+  void shouldSayWhatTheFileChangesInTheAnswer(String keys, String words) throws IOException {
+    assertThat(
+            rvi.run(0, "review", BUNDLE, "-c", file(keys), "--survive", "zone")
+                .replaceAll("\\s+", " "))
+        .contains(words);
+  }
+
+  @Test
+  void shouldAskForTheRoundTripBeforeAdvisingALocalRunOfZones() {
+    String text =
+        rvi.run(0, "review", BUNDLE, "--survive", "zone", "--p99", "15ms", "--rate", "100");
+
+    assertThat(text).contains("give the round trip between your zones").doesNotContain("./rvi jmh");
+  }
+
+  @Test
+  void shouldNameFsyncInTheHeadingsIfItDiffers() throws IOException {
+    Path file =
+        file("backend: [raft, kafka], replicas: [3, 5], ratePerSecond: 100, roundTrip: 1ms");
+
+    rvi.run(0, "review", BUNDLE, "-c", file, "--to", temp);
+
+    assertThat(Files.readString(temp.resolve("review.md")))
+        .contains(
+            "| Raft with fsync, 5 replicas |", "| Kafka without fsync, 3 replicas, min ISR 2 |");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"group", "each"})
+  void shouldPredictWithDelaysOfZero(String flush) throws IOException {
+    Path file = file("replicas: 3, roundTrip: 0ms, fsyncDelay: 0ms, p99: 1ms, flush: " + flush);
+
+    assertThat(rvi.run(0, "predict", file))
+        .contains("No design's waits exceed the p99 limit of 1 ms")
+        .doesNotContain("roundTrip.median", "fsyncDelay.median", "NaN");
+    assertThat(rvi.run(0, "predict", file, "--json")).doesNotContain("NaN", "Infinity");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          backend: raft              | group
+          roundTrip: 1ms             | group
+          min.insync.replicas: 2     | group
+          linkRtt: 1ms, minInSync: 2 | none
+          """)
+  void shouldAssumeTheFlushOfARunForTheKeysOfARun(String keys, String flush) throws IOException {
+    JsonNode assumed = prediction(keys);
+
+    assertThat(assumed.path("assumed").toString()).contains("flush " + flush);
+    assertThat(assumed.path("designs"))
+        .isEqualTo(prediction(keys + ", flush: " + flush).path("designs"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", min.insync.replicas: 1"})
+  void shouldPredictWithTheMinIsrOfABackend(String shared) throws IOException {
+    assertThat(prediction("backend: kafka, kafka.min.insync.replicas: 2" + shared))
+        .isEqualTo(prediction("backend: kafka, min.insync.replicas: 2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          backend: kafka, kafka.min.insync.replicas: [1, 2]          | takes one value
+          backend: kafka, kafka.min.insync.replicas: 4               | exceeds replicas 3
+          backend: kafka, kafka.min.insync.replicas: 2, minInSync: 1 | two forms
+          backend: [isr, kafka], kafka.min.insync.replicas: 2        | differs between
+          """)
+  void shouldRefuseAMinIsrThatAPredictionCannotApply(String keys, String complaint)
+      throws IOException {
+    Path file = file("replicas: 3, " + keys);
+
+    rvi.run(ExitCode.CONFIGURATION, "predict", file);
+
+    assertThat(rvi.errors()).contains("kafka.min.insync.replicas (file " + file, complaint);
+  }
+
+  private JsonNode prediction(String keys) throws IOException {
+    return Json.parse(rvi.run(0, "predict", file("replicas: 3, " + keys), "--json"));
   }
 
   private Path file(String keys) throws IOException {

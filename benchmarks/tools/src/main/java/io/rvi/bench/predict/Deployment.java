@@ -107,8 +107,40 @@ public final class Deployment {
             RunKeys.BACKEND, "this command knows only raft, isr and kafka; remove " + backend);
       }
     }
+    read.requireOneMinInSync();
     Deviation.notes(deviations).forEach(notes);
     return read;
+  }
+
+  /** Theory has one design for isr and kafka, so it cannot give each its own min ISR. */
+  private void requireOneMinInSync() {
+    List<Assignment> set = minInSyncKeys();
+    boolean differs =
+        set.stream().map(one -> MinInSyncSweep.values(one.text())).distinct().count() > 1;
+    if (differs || (set.size() == 1 && listsIsrAndKafka())) {
+      throw minInSyncRefusal(
+          "differs between isr and kafka, which this command treats as one design; set"
+              + " min.insync.replicas for both, or remove one from backend");
+    }
+  }
+
+  /** Whether the file names both backends of the ISR protocol. */
+  public boolean listsIsrAndKafka() {
+    return backends().containsAll(List.of("isr", "kafka"));
+  }
+
+  private List<Assignment> minInSyncKeys() {
+    return PROTOCOLS.keySet().stream()
+        .sorted()
+        .filter(this::includes)
+        .flatMap(backend -> assignment(backend + "." + Cell.MIN_IN_SYNC).stream())
+        .toList();
+  }
+
+  /** An error about the min ISR that the user set. */
+  ConfigException minInSyncRefusal(String complaint) {
+    Assignment first = minInSyncKeys().get(0);
+    return new ConfigException(Problems.at(first.key(), first.origin()) + complaint);
   }
 
   private static boolean isAmong(List<Setting<?>> keys, Assignment one) {
@@ -147,45 +179,36 @@ public final class Deployment {
 
   /** The values of min ISR that the user gave to the candidates, ascending. */
   public List<Integer> minInSync() {
-    return PROTOCOLS.keySet().stream()
-        .filter(this::includes)
-        .flatMap(backend -> assignment(backend + "." + Cell.MIN_IN_SYNC).stream())
+    return minInSyncKeys().stream()
         .flatMap(one -> MinInSyncSweep.values(one.text()).stream())
         .distinct()
         .sorted()
         .toList();
   }
 
-  /** The round trip in seconds, if the file gives one above zero. */
+  /** The round trip in seconds, if the file gives one. */
   public Optional<DelayDistribution> roundTrip() {
-    return value(CellKeys.ROUND_TRIP).flatMap(Deployment::roundTrip);
+    return value(CellKeys.ROUND_TRIP).map(Deployment::roundTrip);
   }
 
   /** The round trips that a run simulates for this value: each direction draws its own delay. */
-  private static Optional<DelayDistribution> roundTrip(String text) {
+  private static DelayDistribution roundTrip(String text) {
     Delay way = Delay.parse(RoundTrip.eachWay(text));
-    return way.meanNs() == 0
-        ? Optional.empty()
-        : Optional.of(sampled(random -> way.sampleNs(random) + way.sampleNs(random)));
+    return sampled(random -> way.sampleNs(random) + way.sampleNs(random));
   }
 
-  /** The time of an fsync in seconds, if the file gives one above zero. */
+  /** The time of an fsync in seconds, if the file gives one. */
   public Optional<DelayDistribution> fsync() {
-    return value(FsyncDelay.KEY).flatMap(Deployment::fsync);
+    return value(FsyncDelay.KEY).map(Deployment::fsync);
   }
 
   /** The delays that a run adds to its fsyncs for this value. */
-  private static Optional<DelayDistribution> fsync(String text) {
+  private static DelayDistribution fsync(String text) {
     FsyncDelay delay = FsyncDelay.parse(text);
-    return !FsyncDelay.delays(text)
-        ? Optional.empty()
-        : Optional.of(
-            sampled(
-                random ->
-                    delay.usual().sampleNs(random)
-                        + (random.nextDouble() < delay.stallShare()
-                            ? delay.stall().sampleNs(random)
-                            : 0)));
+    return sampled(
+        random ->
+            delay.usual().sampleNs(random)
+                + (random.nextDouble() < delay.stallShare() ? delay.stall().sampleNs(random) : 0));
   }
 
   private static DelayDistribution sampled(ToLongFunction<SplittableRandom> nanos) {

@@ -159,9 +159,14 @@ public record ScenarioFile(
    * conflict with each other.
    */
   public static ScenarioFile read(Path file, RunConfigReader reader, Consumer<String> notes) {
+    List<Input> all = Input.of(ConfigFile.read(file));
+    // Only a run's reader knows how a backend's own min ISR combines with the shared one.
+    boolean hasOwnMinInSync = all.stream().anyMatch(ScenarioFile::isMinInSyncOfBackend);
     Map<Boolean, List<Input>> byReader =
-        Input.of(ConfigFile.read(file)).stream()
-            .collect(Collectors.partitioningBy(ScenarioFile::isOfRun));
+        all.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    one -> isOfRun(one) || (hasOwnMinInSync && isMinInSync(one))));
     List<Input> ofRun = Objects.requireNonNull(byReader.get(true));
     List<Input> inputs =
         Objects.requireNonNull(byReader.get(false)).stream()
@@ -184,7 +189,8 @@ public record ScenarioFile(
             ? Deployment.UNKNOWN
             : Deployment.read(reader, new ConfigSources(null, Map.of(), List.of()), ofRun, notes);
     try {
-      ScenarioFile read = of(given.texts(), deployment);
+      boolean isRunsFile = !ofRun.isEmpty() || all.stream().anyMatch(ScenarioFile::isMinInSync);
+      ScenarioFile read = of(given.texts(), deployment, isRunsFile);
       List<Deviation> unused = new ArrayList<>();
       for (Input input : ofRun) {
         read.whyUnused(input.key())
@@ -205,6 +211,9 @@ public record ScenarioFile(
       }
       return read;
     } catch (SettingException e) {
+      if (e.key().equals(MIN_IN_SYNC.key()) && !deployment.minInSync().isEmpty()) {
+        throw deployment.minInSyncRefusal(e.complaint());
+      }
       Origin origin =
           given.values().entrySet().stream()
               .filter(entry -> entry.getKey().startsWith(e.key()))
@@ -259,6 +268,9 @@ public record ScenarioFile(
 
   /** Whether a key is left to a run's reader: a run has it, and the model has no wider form. */
   private static boolean isOfRun(Input input) {
+    if (isMinInSyncOfBackend(input)) {
+      return true;
+    }
     Problems reportedByReader = new Problems();
     String key = CellKeys.asRoundTrip(input, reportedByReader).key();
     return new KeyNames().add("", KEYS).find(withStandardKey(input).key()).isEmpty()
@@ -267,6 +279,17 @@ public record ScenarioFile(
             .add("", List.of(CellKeys.ROUND_TRIP, FsyncDelay.KEY))
             .find(key)
             .isPresent();
+  }
+
+  private static boolean isMinInSync(Input input) {
+    return new KeyNames().add("", List.of(MIN_IN_SYNC)).hasFullKey(input.key());
+  }
+
+  private static boolean isMinInSyncOfBackend(Input input) {
+    return new KeyNames()
+        .add("isr.", List.of(MIN_IN_SYNC))
+        .add("kafka.", List.of(MIN_IN_SYNC))
+        .hasFullKey(input.key());
   }
 
   /**
@@ -302,8 +325,9 @@ public record ScenarioFile(
         .orElse(text);
   }
 
-  /** Adds the delays that are given in a run's form, each of which must be the only one. */
-  private static Map<String, String> withDelays(Map<String, String> texts, Deployment deployment) {
+  /** Adds the delays and min ISR that a run's reader took. Each may be given in only one form. */
+  private static Map<String, String> withRunsValues(
+      Map<String, String> texts, Deployment deployment) {
     Map<String, String> all = new TreeMap<>(texts);
     Consumer<Setting<String>> add =
         key -> {
@@ -314,16 +338,26 @@ public record ScenarioFile(
         };
     deployment.roundTrip().ifPresent(any -> add.accept(CellKeys.ROUND_TRIP));
     deployment.fsync().ifPresent(any -> add.accept(FsyncDelay.KEY));
+    List<Integer> minInSync = deployment.minInSync();
+    if (minInSync.size() > 1) {
+      throw deployment.minInSyncRefusal("takes one value; give one");
+    }
+    if (!minInSync.isEmpty() && all.put(MIN_IN_SYNC.key(), "" + minInSync.get(0)) != null) {
+      throw deployment.minInSyncRefusal("is given in two forms; remove one");
+    }
     return all;
   }
 
-  private static ScenarioFile of(Map<String, String> own, Deployment deployment) {
-    Map<String, String> texts = withDelays(own, deployment);
-    if (deployment.fsync().isPresent()) {
-      // A run syncs by default.
-      texts.putIfAbsent(FLUSH.key(), RunKeys.FLUSH.defaultText());
-    }
+  private static ScenarioFile of(
+      Map<String, String> own, Deployment deployment, boolean isRunsFile) {
+    Map<String, String> texts = withRunsValues(own, deployment);
     Map<String, String> plain = new TreeMap<>(texts);
+    Map<Setting<?>, String> otherDefaults = new HashMap<>();
+    if (isRunsFile) {
+      // A run syncs by default, and the file must mean the same to every command.
+      otherDefaults.put(FLUSH, RunKeys.FLUSH.defaultText());
+      plain.putIfAbsent(FLUSH.key(), RunKeys.FLUSH.defaultText());
+    }
     plain
         .keySet()
         .removeIf(
@@ -348,14 +382,13 @@ public record ScenarioFile(
     double service = seconds(given, SERVICE);
     double linkRate = given.get(LINK_RATE).doubleValue();
     double ampleLinkRate = ampleRate * given.get(RECORD_BYTES) * (Collections.max(replicas) - 1);
-    Map<Setting<?>, String> raised = new HashMap<>();
     if (!given.isSet(SERVICE) && service > 1 / ampleRate) {
       service = 1 / ampleRate;
-      raised.put(SERVICE, String.format(Locale.ROOT, "%.3fus", service * 1e6));
+      otherDefaults.put(SERVICE, String.format(Locale.ROOT, "%.3fus", service * 1e6));
     }
     if (!given.isSet(LINK_RATE) && linkRate < ampleLinkRate) {
       linkRate = ampleLinkRate;
-      raised.put(LINK_RATE, Math.round(linkRate) + "B");
+      otherDefaults.put(LINK_RATE, Math.round(linkRate) + "B");
     }
     Scenario scenario =
         new Scenario(
@@ -369,14 +402,14 @@ public record ScenarioFile(
                 deployment.fsync().orElseGet(() -> delay(FSYNC, given, texts)),
                 given.get(PIPELINED)),
             failures(given));
-    return withDefaults(replicas, scenario, texts, raised, deployment);
+    return withDefaults(replicas, scenario, texts, otherDefaults, deployment);
   }
 
   private static ScenarioFile withDefaults(
       List<Integer> replicas,
       Scenario scenario,
       Map<String, String> texts,
-      Map<Setting<?>, String> raised,
+      Map<Setting<?>, String> otherDefaults,
       Deployment deployment) {
     Map<String, String> effective = new TreeMap<>(texts);
     List<String> assumed = new ArrayList<>();
@@ -386,7 +419,7 @@ public record ScenarioFile(
           texts.keySet().stream().anyMatch(text -> replaces(text, key.key()))
               || texts.containsKey(key.key());
       if (!isReplaced) {
-        String text = raised.getOrDefault(key, key.defaultText());
+        String text = otherDefaults.getOrDefault(key, key.defaultText());
         assumed.add(key.key() + " " + text);
         defaults.add(key.key());
         effective.put(key.key(), text);

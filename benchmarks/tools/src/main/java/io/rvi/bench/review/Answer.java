@@ -190,6 +190,9 @@ public final class Answer {
   private List<Sentence> notes() {
     List<Sentence> notes = new ArrayList<>();
     if (!all.isEmpty()) {
+      if (wanted.candidates().file().listsIsrAndKafka()) {
+        notes.add(Sentence.of("Kafka stands for isr, because both use the same protocol."));
+      }
       notes.add(Sentence.of(wanted.stallMs() > 0 ? Caveat.SHORT_TIMERS : ""));
       boolean isAssumed =
           wanted.roundTripMs() >= MeasuredNetwork.DISTANT_MS

@@ -46,9 +46,9 @@ record CandidateTable(Library library, Requirements wanted, List<Sizing> designs
     rows.add(row("Survives as required", one -> Sentence.of(survives(one) ? "yes" : "no")));
     List<Latency> latencies = latencies();
     if (!latencies.isEmpty()) {
-      String simulated = latencies.get(0).network().simulated().isEmpty() ? "" : ", simulated";
-      rows.add(row("Median" + simulated, one -> time(latencies, one, Latency::median)));
-      rows.add(row("p99" + simulated, one -> time(latencies, one, Latency::p99)));
+      String origin = origin(latencies.get(0).network());
+      rows.add(row("Median" + origin, one -> time(latencies, one, Latency::median)));
+      rows.add(row("p99" + origin, one -> time(latencies, one, Latency::p99)));
     }
     if (wanted.p99Ms() > 0) {
       rows.add(row("p99 limit of " + Words.ms(wanted.p99Ms()), this::verdict));
@@ -56,13 +56,25 @@ record CandidateTable(Library library, Requirements wanted, List<Sizing> designs
     return new Matrix("Candidates", row("", this::name), rows);
   }
 
+  private static String origin(MeasuredNetwork network) {
+    if (network.source().isPublished()) {
+      return ", published run";
+    }
+    return network.simulated().isEmpty() ? "" : ", simulated";
+  }
+
   private boolean survives(Sizing design) {
     return new Evidence(library, design, wanted.survival()).veto().isEmpty();
   }
 
   private Sentence name(Sizing design) {
+    String flush = design.fsync() ? " with fsync" : " without fsync";
+    boolean differs = designs.stream().anyMatch(other -> other.fsync() != design.fsync());
     return Sentence.of(
-        Words.backend(wanted.candidates().backend(Family.of(design))) + ", " + Words.size(design));
+        Words.backend(wanted.candidates().backend(Family.of(design)))
+            + (differs ? flush : "")
+            + ", "
+            + Words.size(design));
   }
 
   private static Sentence time(

@@ -31,6 +31,12 @@ final class LocalRun {
         || designs.stream().anyMatch(one -> one.replicas() > Advice.REPLICAS_MAX)) {
       return new Sentence();
     }
+    if (wanted.isZoned() && wanted.roundTripMs() == 0) {
+      // A review of several zones rejects a run over plain loopback.
+      return Sentence.of(
+          "To simulate this on one machine, give the round trip between your zones, with"
+              + " --round-trip or the key roundTrip.");
+    }
     LocalRun run = new LocalRun(wanted.candidates());
     if (!run.candidates.path().isEmpty()) {
       run.words.addAll(List.of("-c", run.candidates.path()));

@@ -19,9 +19,11 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The smallest cluster of one protocol that meets the requirements, and the evidence from trials.
+ * The smallest candidate of one protocol that meets the requirements, and the evidence from trials.
+ *
+ * @param smallest the smallest cluster that survives the failures, which the reader's file may omit
  */
-record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
+record Recommendation(Sizing sizing, Sizing smallest, Evidence evidence, Risk risk) {
   private static final String TWO_ZONES =
       "Neither protocol can do this: one of two zones holds at least half of the votes, and its loss"
           + " leaves no majority. A third site must vote. With a replica there, the answer for three zones applies."
@@ -42,7 +44,10 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
         .map(
             sizing ->
                 new Recommendation(
-                    sizing, new Evidence(library, sizing, wanted), new Risk(sizing, wanted)))
+                    sizing,
+                    Sizing.smallest(sizing.protocol(), wanted).orElseThrow(),
+                    new Evidence(library, sizing, wanted),
+                    new Risk(sizing, wanted)))
         .toList();
   }
 
@@ -73,7 +78,9 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
                 one.sizing.fsync() ? "required (log.flush.interval.messages=1)" : "optional"));
     Load load = wanted.load();
     if (load.isGiven()) {
-      rows.put("Load", one -> one.either(load.words(), "the same"));
+      rows.put(
+          "Load",
+          one -> Sentence.of(one.family() == all.get(0).family() ? load.words() : "the same"));
       rows.put(
           "Leaders send",
           one -> Sentence.of(Load.bytes(load.leaderBytesPerSecond(one.sizing)) + "/s"));
@@ -152,13 +159,30 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
     return either("no stall", "stalls until the timer (Kafka: 9 s by default)");
   }
 
-  /** Describes what the cluster needs, such as {@code 3 replicas with fsync}. */
-  private String needs() {
-    return Figures.count(sizing.replicas(), "replica", "replicas")
-        + (sizing.fsync() ? " with fsync" : "")
-        + (family() == Family.RAFT
-            ? ""
-            : " and " + Figures.count(sizing.coordinators(), "controller", "controllers"));
+  /**
+   * Says what the protocol needs, as in {@code Raft needs 3 replicas with fsync.} A size that only
+   * the reader's file demands is not called a need.
+   */
+  private String needs(String subject) {
+    String rest =
+        (sizing.fsync() ? " with fsync" : "")
+            + (family() == Family.RAFT
+                ? ""
+                : " and " + Figures.count(sizing.coordinators(), "controller", "controllers"));
+    if (sizing.replicas() == smallest.replicas() && sizing.copies() == smallest.copies()) {
+      return subject + " needs " + replicas(sizing) + rest + ".";
+    }
+    return ("The smallest listed " + family().title + " design that survives has ")
+        + (size(sizing) + rest + ", but " + size(smallest) + " would do.");
+  }
+
+  private static String replicas(Sizing design) {
+    return Figures.count(design.replicas(), "replica", "replicas");
+  }
+
+  private static String size(Sizing design) {
+    return replicas(design)
+        + (Family.of(design) == Family.RAFT ? "" : " at min ISR " + design.copies());
   }
 
   /**
@@ -178,7 +202,7 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
     }
     if (all.size() == 1) {
       Recommendation only = all.get(0);
-      return (only.family().title + " needs " + only.needs() + ".")
+      return only.needs(only.family().title)
           + (isOpen.test(only) ? " It is not" + UNCONFIRMED : "");
     }
     if (left.size() == 1) {
@@ -191,11 +215,11 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
                   + " remains, but it is not"
                   + UNCONFIRMED
               : "Choose " + name + ", because the other protocol is ruled out.")
-          + (" It needs " + only.needs() + ".");
+          + (" " + only.needs("It"));
     }
     List<Recommendation> zoneSafe = left.stream().filter(one -> one.risk.survivesZone()).toList();
     List<Recommendation> open = left.stream().filter(isOpen).toList();
-    return ("Raft needs " + left.get(0).needs() + ". ISR needs " + left.get(1).needs() + ". ")
+    return (left.get(0).needs("Raft") + " " + left.get(1).needs("ISR") + " ")
         + only(zoneSafe, " also survives the loss of a zone. ")
         + tradeOff(left.get(0).sizing, left.get(1).sizing)
         // Theory can meet a stall limit, so the answer never calls a design confirmed.

@@ -221,6 +221,8 @@ final class ReviewTest {
         .contains("| Raft, 5 replicas |", "come from a simulated network");
     assertThat(words(files.get("figures/recommended.svg")))
         .contains("p99 limit of 15 ms", "5 replicas, min ISR 3");
+    assertThat(text(wanted, run.published()).replaceAll(" +", " "))
+        .contains("Median, published run", "p99, published run 10 ms 14 ms 30 ms 40 ms");
   }
 
   @Test
