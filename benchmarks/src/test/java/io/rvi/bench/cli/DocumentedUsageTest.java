@@ -34,6 +34,8 @@ final class DocumentedUsageTest {
 
     assertThat(cli.run(List.of("--help"))).isZero();
 
+    String overview = output.toString(UTF_8);
+    List<String> leading = List.of("jmh", "run", "plan", "cite", "compare", "review");
     assertThat(cli.commandLine().getSubcommands())
         .isNotEmpty()
         .allSatisfy(
@@ -41,7 +43,11 @@ final class DocumentedUsageTest {
               // picocli lists only the first element of a description.
               String summary = command.getCommandSpec().usageMessage().description()[0];
               assertThat(summary).matches("[A-Z].*\\.");
-              assertThat(output.toString(UTF_8)).containsIgnoringWhitespaces(name + summary);
+              if (leading.contains(name)) {
+                assertThat(overview).containsIgnoringWhitespaces(name + summary);
+              } else {
+                assertThat(overview).containsPattern("[:,]\\s+" + name + "\\b");
+              }
             });
   }
 

@@ -14,6 +14,7 @@ import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.HostKeys;
 import io.rvi.bench.config.Input;
 import io.rvi.bench.config.KeyChecks;
+import io.rvi.bench.config.KeyReader;
 import io.rvi.bench.config.Misfit;
 import io.rvi.bench.config.OneJvm;
 import io.rvi.bench.config.ParitySheet;
@@ -50,7 +51,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link RunConfig} from its sources, or lists what is wrong with them. */
-public final class RunConfigReader {
+public final class RunConfigReader implements KeyReader {
   private final List<LogBackend> given;
 
   public RunConfigReader(Collection<LogBackend> backends) {
@@ -128,12 +129,12 @@ public final class RunConfigReader {
     return config;
   }
 
-  /**
-   * Returns the keys that the user set, for a command that starts no cluster. Each value is
-   * validated separately, but combinations of values are not checked.
-   *
-   * @param weakest inputs with the lowest precedence, which every source overrides
-   */
+  @Override
+  public List<Setting<?>> runKeys() {
+    return Experiments.runKeys();
+  }
+
+  @Override
   public List<Assignment> readGiven(
       ConfigSources sources, List<Input> weakest, Consumer<Deviation> deviations) {
     Problems problems = new Problems();

@@ -7,6 +7,7 @@ import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.Deviation;
 import io.rvi.bench.config.HostKeys;
 import io.rvi.bench.config.Input;
+import io.rvi.bench.config.KeyReader;
 import io.rvi.bench.config.MinInSyncSweep;
 import io.rvi.bench.config.Problems;
 import io.rvi.bench.config.RunKeys;
@@ -16,8 +17,6 @@ import io.rvi.bench.model.DelayDistribution;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.RoundTrip;
 import io.rvi.bench.plan.Cell;
-import io.rvi.bench.run.Experiments;
-import io.rvi.bench.run.RunConfigReader;
 import io.rvi.spi.Setting;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +53,6 @@ public final class Deployment {
   private static final List<Setting<?>> OF_MEASURING =
       Stream.<Setting<?>>concat(
               Stream.of(
-                  Experiments.KEY,
                   RunKeys.WARMUP,
                   RunKeys.WARMUP_MAX,
                   RunKeys.DURATION,
@@ -68,6 +66,9 @@ public final class Deployment {
                   CellKeys.SATURATION),
               HostKeys.ALL.stream())
           .toList();
+
+  /** The key that selects what a run measures. */
+  private static final String EXPERIMENT = "experiment";
 
   /** Enough for the rarest stalls that {@code fsyncDelay} accepts. */
   private static final int DRAWS = 100_000;
@@ -85,12 +86,12 @@ public final class Deployment {
    * @throws ConfigException if a key is invalid, or would change the answer but cannot be applied
    */
   public static Deployment read(
-      RunConfigReader reader, ConfigSources sources, List<Input> inputs, Consumer<String> notes) {
+      KeyReader reader, ConfigSources sources, List<Input> inputs, Consumer<String> notes) {
     List<Deviation> deviations = new ArrayList<>();
     Deployment read = new Deployment(reader.readGiven(sources, inputs, deviations::add));
     Problems problems = new Problems();
     for (Assignment one : read.given) {
-      if (isAmong(OF_MEASURING, one)) {
+      if (isAmong(OF_MEASURING, one) || one.key().equals(EXPERIMENT)) {
         deviations.add(Deviation.unused(one.key(), one.origin(), "this command measures nothing"));
       } else if (!isAmong(APPLIED, one) && !one.key().endsWith("." + Cell.MIN_IN_SYNC)) {
         problems.add(

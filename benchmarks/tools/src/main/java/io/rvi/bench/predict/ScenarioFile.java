@@ -9,6 +9,7 @@ import io.rvi.bench.config.GivenValues;
 import io.rvi.bench.config.Input;
 import io.rvi.bench.config.KeyChecks;
 import io.rvi.bench.config.KeyNames;
+import io.rvi.bench.config.KeyReader;
 import io.rvi.bench.config.Lifetimes;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.Problems;
@@ -19,8 +20,6 @@ import io.rvi.bench.model.DelayDistribution;
 import io.rvi.bench.model.QuorumKeys;
 import io.rvi.bench.model.Scenario;
 import io.rvi.bench.plan.Cell;
-import io.rvi.bench.run.Experiments;
-import io.rvi.bench.run.RunConfigReader;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
@@ -158,7 +157,7 @@ public record ScenarioFile(
    * Reads a scenario. It passes {@code notes} a line about keys that have no effect or that
    * conflict with each other.
    */
-  public static ScenarioFile read(Path file, RunConfigReader reader, Consumer<String> notes) {
+  public static ScenarioFile read(Path file, KeyReader reader, Consumer<String> notes) {
     List<Input> all = Input.of(ConfigFile.read(file));
     // Only a run's reader knows how a backend's own min ISR combines with the shared one.
     boolean hasOwnMinInSync = all.stream().anyMatch(ScenarioFile::isMinInSyncOfBackend);
@@ -166,7 +165,7 @@ public record ScenarioFile(
         all.stream()
             .collect(
                 Collectors.partitioningBy(
-                    one -> isOfRun(one) || (hasOwnMinInSync && isMinInSync(one))));
+                    one -> isOfRun(one, reader) || (hasOwnMinInSync && isMinInSync(one))));
     List<Input> ofRun = Objects.requireNonNull(byReader.get(true));
     List<Input> inputs =
         Objects.requireNonNull(byReader.get(false)).stream()
@@ -267,14 +266,14 @@ public record ScenarioFile(
   }
 
   /** Whether a key is left to a run's reader: a run has it, and the model has no wider form. */
-  private static boolean isOfRun(Input input) {
+  private static boolean isOfRun(Input input, KeyReader reader) {
     if (isMinInSyncOfBackend(input)) {
       return true;
     }
     Problems reportedByReader = new Problems();
     String key = CellKeys.asRoundTrip(input, reportedByReader).key();
     return new KeyNames().add("", KEYS).find(withStandardKey(input).key()).isEmpty()
-        ? new KeyNames().add("", Experiments.runKeys()).find(key).isPresent()
+        ? new KeyNames().add("", reader.runKeys()).find(key).isPresent()
         : new KeyNames()
             .add("", List.of(CellKeys.ROUND_TRIP, FsyncDelay.KEY))
             .find(key)
