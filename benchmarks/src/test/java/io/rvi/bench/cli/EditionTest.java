@@ -11,6 +11,7 @@ import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.docs.Page;
 import io.rvi.bench.docs.Question;
 import io.rvi.bench.figure.ResultId;
+import io.rvi.bench.link.Delay;
 import io.rvi.bench.report.PublishedReview;
 import io.rvi.bench.report.StoredReport;
 import io.rvi.bench.testing.Checkout;
@@ -104,7 +105,12 @@ final class EditionTest {
 
   /** Predictions depend on the machine's calibration, and rules on the version that reads a run. */
   private static JsonNode trials(String plan) {
-    return Question.parsePlan(plan).without(List.of("predictions", "rules"));
+    ObjectNode parsed = Question.parsePlan(plan);
+    if (parsed.path("shape") instanceof ObjectNode load && load.hasNonNull("linkDelay")) {
+      // The same delay can be written in several units.
+      load.put("linkDelay", Delay.parse(load.path("linkDelay").asString()).toString());
+    }
+    return parsed.without(List.of("predictions", "rules"));
   }
 
   @ParameterizedTest

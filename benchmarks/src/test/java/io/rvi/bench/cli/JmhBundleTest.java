@@ -82,7 +82,9 @@ final class JmhBundleTest {
                     + temp.resolve("raw")));
 
     Map<String, CitedFigure> figures =
-        bundle.figures().stream().collect(Collectors.toMap(one -> one.id().metric(), one -> one));
+        bundle.figures().stream()
+            .filter(one -> one.id().cell().equals("isr-n2-none-1024"))
+            .collect(Collectors.toMap(one -> one.id().metric(), one -> one));
     assertThat(figures)
         .hasEntrySatisfying(
             "FailuresTolerated.writesResumeAfter", one -> assertThat(one.value()).isEqualTo(1))

@@ -190,7 +190,7 @@ final class OwnQuestionTest {
     String main = Typed.onTerminal("config", "-P", "linger=1ms").out();
 
     assertThat(main.lines().filter(line -> line.matches("\\S+: .*")))
-        .hasSize(11)
+        .hasSize(14)
         .startsWith("preset: quick")
         .endsWith("linger: 1ms");
     assertThat(Typed.onTerminal("config", "--verbose").out())

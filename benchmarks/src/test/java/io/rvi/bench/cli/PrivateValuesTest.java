@@ -114,7 +114,8 @@ final class PrivateValuesTest {
   @Test
   @Tag("slow")
   void shouldLeaveNoMarkerInTheFilesOfAJmhRun() throws Exception {
-    Path file = configuration("backend=isr");
+    // JMH refuses this key before it writes any file.
+    Path file = configuration("backend=isr", "zookeeper");
     String token = "isr:storage.boot.token=" + home().resolve("boot-");
     Path own = Files.createDirectories(output().resolve("own"));
 
@@ -159,9 +160,10 @@ final class PrivateValuesTest {
     return home().resolve(Markers.of("output"));
   }
 
-  private Path configuration(String selection) throws IOException {
+  private Path configuration(String selection, String... without) throws IOException {
     Path home = Files.createDirectories(home());
     Map<String, String> keys = planted(selection);
+    List.of(without).forEach(keys::remove);
     keys.put("output", output().toString());
     keys.put("work", Markers.of("work"));
     String workload = "name: %s\npayloadFile: %s\nmessageSize: 100\n";
