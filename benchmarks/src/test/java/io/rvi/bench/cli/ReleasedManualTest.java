@@ -3,11 +3,14 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.CellKeys;
+import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.Input;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.Problems;
 import io.rvi.bench.docs.Page;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.os.ChildJvm;
+import io.rvi.bench.run.RunConfigReader;
 import io.rvi.reference.common.BackendJars;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,6 +18,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -166,7 +170,12 @@ final class ReleasedManualTest {
 
   /** Today's page stands for the code, from which {@code ReferencePagesTest} generates it. */
   private Map<String, String> lookUpKeys() throws IOException {
-    Set<String> today = keys(Page.ROOT);
+    Set<String> today = new HashSet<>(keys(Page.ROOT));
+    // The page gives one spelling of a key that also works with its backend's prefix.
+    new RunConfigReader(Lab.backends())
+        .read(new ConfigSources(null, Map.of(), List.of()))
+        .assignments()
+        .forEach(one -> today.add(one.key()));
     return keys(root).stream()
         .collect(
             Collectors.toMap(
