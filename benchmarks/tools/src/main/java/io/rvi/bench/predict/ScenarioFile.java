@@ -167,22 +167,7 @@ public record ScenarioFile(
                 Collectors.partitioningBy(
                     one -> isOfRun(one, reader) || (hasOwnMinInSync && isMinInSync(one))));
     List<Input> ofRun = Objects.requireNonNull(byReader.get(true));
-    List<Input> inputs =
-        Objects.requireNonNull(byReader.get(false)).stream()
-            .map(ScenarioFile::withStandardKey)
-            .toList();
-    List<Setting<?>> quantiles =
-        inputs.stream()
-            .map(Input::key)
-            .filter(Quantiles.KEY.asMatchPredicate())
-            .distinct()
-            .<Setting<?>>map(key -> duration(key, "1ms", ""))
-            .toList();
-    Problems problems = new Problems();
-    String known = KEYS.stream().map(Setting::key).collect(Collectors.joining(", ", "known: ", ""));
-    GivenValues given =
-        new GivenValues(new KeyNames().add("", KEYS).add("", quantiles), inputs, problems, known);
-    problems.throwIfAny();
+    GivenValues given = ownValues(Objects.requireNonNull(byReader.get(false)));
     Deployment deployment =
         ofRun.isEmpty()
             ? Deployment.UNKNOWN
@@ -221,6 +206,23 @@ public record ScenarioFile(
               .orElse(new Origin(Origin.Kind.FILE, file.toString()));
       throw new ConfigException(Problems.at(e.key(), origin) + e.complaint());
     }
+  }
+
+  private static GivenValues ownValues(List<Input> typed) {
+    List<Input> inputs = typed.stream().map(ScenarioFile::withStandardKey).toList();
+    List<Setting<?>> quantiles =
+        inputs.stream()
+            .map(Input::key)
+            .filter(Quantiles.KEY.asMatchPredicate())
+            .distinct()
+            .<Setting<?>>map(key -> duration(key, "1ms", ""))
+            .toList();
+    Problems problems = new Problems();
+    String known = KEYS.stream().map(Setting::key).collect(Collectors.joining(", ", "known: ", ""));
+    GivenValues given =
+        new GivenValues(new KeyNames().add("", KEYS).add("", quantiles), inputs, problems, known);
+    problems.throwIfAny();
+    return given;
   }
 
   /**
