@@ -69,7 +69,7 @@ final class SharedKeysTest {
             Lab.backends(),
             sources("backend: raft\nlog.retention.bytes: 1GiB"),
             name -> name.equals("backend") ? List.of("isr", "memory") : List.of(),
-            new JmhRequest(List.of(), Set.of(), /* isDefault= */ false));
+            new JmhRequest(List.of(), Set.of(), /* sharesKeys= */ false));
 
     assertThat(parameters.values().get("settings")).containsExactly("isr:" + BYTES + "=1GiB");
     assertThat(parameters.warnings())

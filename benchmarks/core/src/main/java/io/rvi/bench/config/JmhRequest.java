@@ -10,10 +10,10 @@ import java.util.Set;
  * @param benchmarks the selected benchmarks; empty if they are unknown
  * @param options which of JMH's options {@code -f}, {@code -i}, {@code -r}, {@code -wi} and {@code
  *     -w} are on the command line
- * @param isDefault whether the command names no benchmark. Its benchmarks then answer one question
- *     together, and a key need only apply to one of them
+ * @param sharesKeys whether a key need only apply to one of the benchmarks. That holds for the
+ *     default ones, which answer one question together, and for a command that only lists them
  */
-public record JmhRequest(List<Benchmark> benchmarks, Set<String> options, boolean isDefault) {
+public record JmhRequest(List<Benchmark> benchmarks, Set<String> options, boolean sharesKeys) {
 
   /**
    * A selected benchmark, with the iteration counts that it declares.

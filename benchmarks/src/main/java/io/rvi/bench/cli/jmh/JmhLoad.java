@@ -110,7 +110,7 @@ final class JmhLoad {
     boolean isOwn = layers.isUsers(own) && layers.value(own) > 0;
     Setting<Integer> key =
         choose(
-            isOwn && (request.isDefault() || selectsOnly(new LatencyExperiment())),
+            isOwn && (request.sharesKeys() || selectsOnly(new LatencyExperiment())),
             own,
             RunKeys.REPETITIONS);
     return takes(key) && !isOverridden(key, "-f") ? layers.value(key) : null;
@@ -254,7 +254,7 @@ final class JmhLoad {
   private void noteUnused(Setting<?> key, Predicate<Benchmark> usesIt) {
     List<Benchmark> others = request.benchmarks().stream().filter(usesIt.negate()).toList();
     boolean isUsed = others.size() < request.benchmarks().size();
-    if (!others.isEmpty() && !(request.isDefault() && isUsed)) {
+    if (!others.isEmpty() && !(request.sharesKeys() && isUsed)) {
       note(key, Kind.UNUSED, "not used by " + names(others));
     }
   }

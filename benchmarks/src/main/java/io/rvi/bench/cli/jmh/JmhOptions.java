@@ -178,7 +178,10 @@ final class JmhOptions extends CommandLineOptions {
             Lab.backends(),
             new ConfigSources(file, environment, keys),
             this::explicit,
-            new JmhRequest(new Selection(this).benchmarks(this), typedCounts(), isDefault));
+            new JmhRequest(
+                new Selection(this).benchmarks(this),
+                typedCounts(),
+                isDefault || shouldListWithParams()));
     iterations = parameters.iterations();
     home = UserPaths.home(environment);
     hasFile = file != null;

@@ -363,7 +363,8 @@ final class Preflight {
       List<String> others = selection.without(key.key());
       if (largest(key.key()) > key.parse(key.defaultText())
           && !others.isEmpty()
-          && !options.isDefault()) {
+          && !options.isDefault()
+          && !options.shouldListWithParams()) {
         problems.add(key.key() + ": " + UnappliedKeys.complaint(others));
       }
     }

@@ -58,7 +58,7 @@ final class UnappliedKeys {
     if (layers.isUsers(RunKeys.COMPILE_THRESHOLD_PERCENT)) {
       int percent = layers.value(RunKeys.COMPILE_THRESHOLD_PERCENT);
       request.benchmarks().stream()
-          .filter(one -> !request.isDefault() || one.name().equals(DefaultBenchmarks.LATENCY))
+          .filter(one -> !request.sharesKeys() || one.name().equals(DefaultBenchmarks.LATENCY))
           .filter(one -> thresholdPercent(one) != percent)
           .findFirst()
           .ifPresent(
@@ -96,7 +96,7 @@ final class UnappliedKeys {
   private void refuseIn(Setting<?> key, Predicate<Benchmark> ignoresIt) {
     List<String> names =
         request.benchmarks().stream().filter(ignoresIt).map(Benchmark::name).sorted().toList();
-    if (!names.isEmpty() && !request.isDefault()) {
+    if (!names.isEmpty() && !request.sharesKeys()) {
       problems.add(layers.at(key) + complaint(names));
     }
   }
