@@ -94,7 +94,8 @@ final class Citability {
             .anyMatch(one -> one.origin().isUsers() && !one.key().equals("preset"));
     return hasSettings || run.plan().loadSpec().measured().isZero()
         ? Optional.empty()
-        : Optional.of(ShellCommand.of(List.of("jmh", "LatencyByReplicas", "-p", "seconds=4")));
+        : Optional.of(
+            ShellCommand.of(List.of("jmh", "LatencyByReplicas", "-f", "2", "-p", "seconds=10")));
   }
 
   /** Returns the settings with which another preset measures the same replicas and fsync. */

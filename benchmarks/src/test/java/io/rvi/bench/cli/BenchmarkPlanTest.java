@@ -33,11 +33,11 @@ final class BenchmarkPlanTest {
 
   @ParameterizedTest
   @CsvSource({
-    "LatencyByReplicas -f 3 -p flush=none+group, LatencyByReplicas -p flush=none+group -f 5 -p seconds=4",
+    "LatencyByReplicas -f 1 -p flush=none+group, LatencyByReplicas -p flush=none+group -f 2 -p seconds=10",
     "LatencyByReplicas -wi 3 -i 3 -f 1, LatencyByReplicas -f 5 -p seconds=4",
     "OpenLoopLatency Failover -wi 3 -f 1, OpenLoopLatency Failover -f 5",
-    "-p replicas=3 -f 1, -p replicas=3 -f 5",
-    "LatencyByReplicas -f 3 -p seconds=9, LatencyByReplicas -p seconds=9 -f 5",
+    "-p replicas=3 -f 1, -p replicas=3 -f 2",
+    "LatencyByReplicas -f 1 -p seconds=9, LatencyByReplicas -p seconds=9 -f 2",
     "Failover -f 1, Failover -f 2",
     "Failover -i 1, Failover -i 1 -f 5",
     "AppendLatency -f 5 -p topology=embedded, AppendLatency -f 5 -p topology=processes",
@@ -69,14 +69,14 @@ final class BenchmarkPlanTest {
 
   @ParameterizedTest
   @CsvSource({
-    "LatencyByReplicas, 4",
-    "LatencyByReplicas -p ratePerSecond=100, 6",
-    "LatencyByReplicas -p ratePerSecond=50 -f 10, 6",
-    "LatencyByReplicas -p ratePerSecond=75, 9",
-    "LatencyByReplicas -p ratePerSecond=2000, 4"
+    "LatencyByReplicas, -f 2 -p seconds=10",
+    "LatencyByReplicas -p ratePerSecond=100, -f 2 -p seconds=15",
+    "LatencyByReplicas -p ratePerSecond=50 -f 10, -p seconds=6",
+    "LatencyByReplicas -p ratePerSecond=75, -p seconds=9",
+    "LatencyByReplicas -p ratePerSecond=2000, -f 2 -p seconds=9"
   })
-  void shouldOfferTheShortestLoadsThatGiveAP99(String typed, int seconds) {
-    String shorter = typed + " -p seconds=" + seconds;
+  void shouldOfferTheShortestLoadsThatGiveAP99(String typed, String options) {
+    String shorter = typed + " " + options;
 
     assertThat(plan(typed)).contains(" jmh " + shorter + "\n");
     assertThat(plan(shorter)).contains("can be cited if it ends as VALID").doesNotContain(" jmh ");
@@ -96,7 +96,7 @@ final class BenchmarkPlanTest {
 
   @Test
   void shouldPointFromAPreviewToTheCitableLatency() {
-    assertThat(plan("--preset brief")).contains(" jmh LatencyByReplicas -p seconds=4\n");
+    assertThat(plan("--preset brief")).contains(" jmh LatencyByReplicas -f 2 -p seconds=10\n");
     assertThat(plan("--preset brief " + MINE)).doesNotContain("LatencyByReplicas");
     assertThat(plan("--preset brief -P linger=1ms")).doesNotContain("LatencyByReplicas");
   }

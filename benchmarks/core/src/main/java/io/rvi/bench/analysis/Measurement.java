@@ -117,6 +117,11 @@ public final class Measurement {
     return new Measurement(experiment, cell, Sample.Unit.TRIAL, trials);
   }
 
+  /** Creates a measurement of periods, into which the loads of several clusters were divided. */
+  public static Measurement ofPeriods(String experiment, String cell, long periods) {
+    return new Measurement(experiment, cell, Sample.Unit.PERIOD, periods);
+  }
+
   /** Records that the trials shared this many clusters. */
   public Measurement onClusters(long count) {
     clusters = count;

@@ -134,6 +134,14 @@ public record CitingRule(Meanings meanings, Rules rules, Qualifiers qualifiers, 
     return measurements >= MEASUREMENTS_MIN && clusters >= CLUSTERS_MIN;
   }
 
+  /**
+   * The fewest clusters that are {@linkplain #isEnough enough} if each has so many measurements.
+   */
+  public static int clustersNeeded(int measurementsEach) {
+    int each = Math.max(1, measurementsEach);
+    return Math.max(CLUSTERS_MIN, (MEASUREMENTS_MIN + each - 1) / each);
+  }
+
   /** Whether a figure is a time, a rate or a ratio of those, as opposed to a count. */
   public static boolean isTime(CitedFigure figure) {
     return figure.value() != null && TIMES.contains(figure.unit());

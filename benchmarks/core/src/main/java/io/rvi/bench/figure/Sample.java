@@ -14,10 +14,12 @@ import java.util.stream.Collectors;
  * @param clusters the number of fresh clusters; 0 for a baseline, which has none
  */
 public record Sample(Unit unit, long size, long outOf, long clusters) {
-  /** What one observation is. Trials on one cluster are not independent. */
+  /** What one observation is. Trials or periods on one cluster are not independent. */
   public enum Unit {
     REPETITION,
-    TRIAL
+    TRIAL,
+    /** A part of the time for which a load was measured. */
+    PERIOD
   }
 
   /** Describes the sample, for example {@code 30 trials on 5 clusters}. */

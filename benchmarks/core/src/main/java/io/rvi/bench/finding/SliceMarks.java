@@ -167,6 +167,20 @@ public final class SliceMarks {
         < (1 - quantile) * rest.stream().mapToLong(Slice::operations).sum();
   }
 
+  /**
+   * Returns a tail percentile over several slices, or 0 if they are empty. It is approximate,
+   * because a slice stores only the times at certain ranks.
+   */
+  public static long tailNs(List<Slice> slices, double quantile) {
+    double above = (1 - quantile) * slices.stream().mapToLong(Slice::operations).sum();
+    return slices.stream()
+        .flatMap(slice -> slice.slowestNs().stream())
+        .sorted(Comparator.reverseOrder())
+        .filter(timeNs -> reaching(slices, timeNs) > above)
+        .findFirst()
+        .orElse(0L);
+  }
+
   private static long reaching(List<Slice> slices, long timeNs) {
     return slices.stream().mapToLong(slice -> reaching(slice, timeNs)).sum();
   }

@@ -98,6 +98,12 @@ public final class Loads {
         .build();
   }
 
+  /** Shortens a load to the time that its p99 needs, if it is longer. */
+  public static LoadSpec forP99(LoadSpec loadSpec) {
+    Duration needed = Duration.ofSeconds((long) Math.ceil(P99_APPENDS / loadSpec.ratePerSecond()));
+    return withMeasured(loadSpec, Collections.min(List.of(needed, loadSpec.measured())));
+  }
+
   /** Returns a copy of the load spec with a different rate. */
   public static LoadSpec withRate(LoadSpec loadSpec, double ratePerSecond) {
     return loadSpec.toBuilder().ratePerSecond(ratePerSecond).build();

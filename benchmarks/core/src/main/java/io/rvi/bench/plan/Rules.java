@@ -305,6 +305,14 @@ public record Rules(int version) {
     return version >= 20;
   }
 
+  /**
+   * Whether a paired JMH benchmark with fewer than five forks gets intervals from periods of each
+   * fork. The same versions measure its baselines only as long as their p99 needs.
+   */
+  public boolean dividesFewForks() {
+    return version >= 20;
+  }
+
   /** Whether a trial that is void before its fault is replaced. */
   public boolean replacesVoidTrials() {
     return version >= 19;

@@ -74,9 +74,11 @@ final class Combinations {
       return DefaultBenchmarks.counts(options, entry.getUsername(), all);
     }
     // With -f 0, the benchmark runs once in this JVM.
-    int forks =
-        Math.max(
-            1, options.getForkCount().orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)));
+    int usual =
+        options.isDefault()
+            ? ShortestLoads.forksNeeded(options)
+            : entry.getForks().orElse(Defaults.MEASUREMENT_FORKS);
+    int forks = Math.max(1, options.getForkCount().orElse(usual));
     return all.stream()
         .map(
             params ->

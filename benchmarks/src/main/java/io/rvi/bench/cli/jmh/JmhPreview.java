@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /** Describes a JMH command before it runs: its duration, what can be cited, and its forks. */
@@ -96,17 +95,27 @@ final class JmhPreview {
 
   /** Offers shorter loads if the command is citable and would stay so, and otherwise nothing. */
   private List<String> shorterLoads() throws IOException {
-    Optional<TypedCommand> shorter = shortestLoads(planned).map(typed::with);
-    if (!obstacles.isEmpty() || shorter.isEmpty()) {
+    Optional<ArgumentEdit> withSameForks = shortestLoads(planned);
+    if (!obstacles.isEmpty() || withSameForks.isEmpty()) {
       return List.of();
     }
+    String fewest = Integer.toString(ShortestLoads.forksNeeded(options));
+    TypedCommand forked =
+        options.getForkCount().hasValue()
+            ? typed
+            : typed.with(ArgumentEdit.ofOptions("f", "-f", fewest));
+    TypedCommand shorter =
+        forked
+            .plan()
+            .flatMap(JmhPreview::shortestLoads)
+            .map(forked::with)
+            .orElse(typed.with(withSameForks.get()));
     return List.of(
         shorter
-            .get()
             .range()
             .map(time -> "A citable median, p99 and ratio take only " + time.text() + ":")
             .orElse("A citable median, p99 and ratio take less time with:"),
-        shorter.get().text());
+        shorter.text());
   }
 
   /** Shortens the default loads of {@link LatencyByReplicas} as far as a pooled p99 allows. */
@@ -131,7 +140,11 @@ final class JmhPreview {
 
   private void checkForks() {
     int needed =
-        planned.selection().entries().stream().mapToInt(this::forksNeeded).max().orElseThrow();
+        planned.selection().entries().stream()
+            .filter(entry -> !options.isDefault() || Selection.is(entry, LatencyByReplicas.class))
+            .mapToInt(this::forksNeeded)
+            .max()
+            .orElseThrow();
     if (planned.selection().entries().stream().anyMatch(this::lacksForks)) {
       obstacles.add("it has fewer than " + needed + " forks");
       remedies.add(ArgumentEdit.ofOptions("f", "-f", Integer.toString(needed)));
@@ -146,13 +159,13 @@ final class JmhPreview {
             one -> one.benchmark().equals(entry.getUsername()) && one.forks() < forksNeeded(entry));
   }
 
-  /** Each iteration of {@link Failover} is a measurement. Elsewhere, only a fork is. */
+  /** Each iteration of {@link Failover} is a measurement, as is each period of a paired fork. */
   private int forksNeeded(BenchmarkListEntry entry) {
-    long perFork = Selection.is(entry, Failover.class) ? options.measuredIterations(entry) : 1;
-    return IntStream.rangeClosed(1, CitingRule.MEASUREMENTS_MIN)
-        .filter(forks -> CitingRule.isEnough(forks * perFork, forks))
-        .findFirst()
-        .orElse(CitingRule.MEASUREMENTS_MIN);
+    if (Selection.is(entry, LatencyByReplicas.class)) {
+      return ShortestLoads.forksNeeded(options);
+    }
+    return CitingRule.clustersNeeded(
+        Selection.is(entry, Failover.class) ? options.measuredIterations(entry) : 1);
   }
 
   /** Further iterations of a trial add no fork, so the shortest citable command has none. */

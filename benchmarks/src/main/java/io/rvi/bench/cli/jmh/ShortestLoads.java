@@ -17,23 +17,31 @@ final class ShortestLoads {
   /** Four seconds give each load eight turns, so that one disturbed turn moves no median. */
   private static final int SECONDS_MIN = 4;
 
-  /** At one append a second, five forks of this length have a p99. */
-  private static final int SECONDS_MAX = 600;
+  /** Fewer forks measure for longer, so that a load's time in all forks stays about the same. */
+  private static final int TOTAL_SECONDS_MIN = 18;
+
+  /** At one append a second, two forks of this length have a p99. */
+  private static final int SECONDS_MAX = 1500;
 
   /** A random count of appends practically never falls this many standard deviations short. */
   private static final int DEVIATIONS = 4;
 
   private ShortestLoads() {}
 
-  /** Returns empty if the user has chosen a length, or if no load of ten minutes is enough. */
+  /** Returns empty if the user has chosen a length, or if no load of 25 minutes is enough. */
   static OptionalInt seconds(JmhOptions options, List<Combination> paired) {
     if (options.getParameter(SECONDS).hasValue()) {
       return OptionalInt.empty();
     }
     boolean isPooled = poolsForks(options);
     return IntStream.rangeClosed(SECONDS_MIN, SECONDS_MAX)
-        .filter(seconds -> paired.stream().allMatch(one -> carriesP99(one, seconds, isPooled)))
+        .filter(seconds -> paired.stream().allMatch(one -> isEnough(one, seconds, isPooled)))
         .findFirst();
+  }
+
+  /** The fewest forks whose times may be cited. Only a bundle has the periods of each fork. */
+  static int forksNeeded(JmhOptions options) {
+    return poolsForks(options) ? Combination.pairedForksNeeded() : CitingRule.MEASUREMENTS_MIN;
   }
 
   /** Only a bundle pools the forks' appends, and only if each fork ran one trial. */
@@ -45,7 +53,7 @@ final class ShortestLoads {
         && options.getWarmupForkCount().orElse(0) == 0;
   }
 
-  private static boolean carriesP99(Combination one, int seconds, boolean isPooled) {
+  private static boolean isEnough(Combination one, int seconds, boolean isPooled) {
     int rate = one.number("ratePerSecond");
     int rounds = InterleavedPlan.rounds(rate, seconds);
     String arrivals = one.params().getOrDefault("arrivals", "");
@@ -53,10 +61,12 @@ final class ShortestLoads {
     // A slice holds a whole number of appends, or of bursts.
     int group = rhythm == Workload.Rhythm.BURSTS ? Loads.BURST : 1;
     long perSlice = (long) rate * seconds / rounds / group * group;
-    int forks = isPooled ? Math.max(one.forks(), CitingRule.MEASUREMENTS_MIN) : 1;
-    long expected = perSlice * rounds * forks;
+    // A single fork is a preview, and gets the short loads of five.
+    int forks = one.forks() == 1 ? CitingRule.MEASUREMENTS_MIN : one.forks();
+    long expected = perSlice * rounds * (isPooled ? forks : 1);
     double margin =
         rhythm == Workload.Rhythm.POISSON ? DEVIATIONS * Math.sqrt((double) expected) : 0;
-    return SampleSize.carries(0.99, Math.max(0, expected - (long) margin));
+    return seconds * forks >= TOTAL_SECONDS_MIN
+        && SampleSize.carries(0.99, Math.max(0, expected - (long) margin));
   }
 }

@@ -73,6 +73,17 @@ final class DefaultBenchmarksTest {
         .satisfies(one -> assertThat(one.number("seconds")).isEqualTo(seconds));
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', true, 2, 10", "ratePerSecond: 2000, true, 2, 9", "'', false, 5, 20"})
+  void shouldWarmUpOnlyAsManyForksAsACitationNeeds(
+      String yaml, boolean writesBundle, int forks, int seconds) throws Exception {
+    assertThat(plan(yaml, "-foe true", writesBundle).combinations())
+        .filteredOn(Combination::isPaired)
+        .singleElement()
+        .returns(forks, Combination::forks)
+        .returns(seconds, one -> one.number("seconds"));
+  }
+
   @Test
   void shouldApplyAndRecordEveryKeyOfTheQuestionWithoutAWarning() throws Exception {
     PlannedCommand planned =

@@ -162,8 +162,10 @@ public final class BundlePair {
     if (under == null || over == null || !first.id().metric().equals(second.id().metric())) {
       return Judgement.Missing.OTHER_KIND;
     }
-    if (Math.min(under.values().size(), over.values().size()) < CitingRule.MEASUREMENTS_MIN) {
-      return Math.min(first.forks(), second.forks()) < CitingRule.MEASUREMENTS_MIN
+    int forks = Math.min(under.values().size(), over.values().size());
+    if (forks < CitingRule.MEASUREMENTS_MIN) {
+      // A figure's sample may count the periods of its forks, which are not independent.
+      return forks > 1 || Math.min(first.forks(), second.forks()) < CitingRule.MEASUREMENTS_MIN
           ? Judgement.Missing.FEW_FORKS
           : Judgement.Missing.NO_FORK_VALUES;
     }

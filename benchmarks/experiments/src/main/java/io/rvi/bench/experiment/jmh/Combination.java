@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment.jmh;
 
+import io.rvi.bench.figure.CitingRule;
 import io.rvi.bench.os.Digests;
 import io.rvi.bench.plan.Cell;
 import java.nio.charset.StandardCharsets;
@@ -59,6 +60,11 @@ public record Combination(
   /** Whether each fork measures several cells in alternating slices. */
   public boolean isPaired() {
     return params.containsKey(BACKENDS);
+  }
+
+  /** The fewest forks with which a bundle's times of a paired benchmark may be cited. */
+  public static int pairedForksNeeded() {
+    return CitingRule.clustersNeeded(Periods.PER_FORK);
   }
 
   /** The name of a combination's directory below {@code raw/jmh/}. */

@@ -7,6 +7,7 @@ import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.figure.Basis;
 import io.rvi.bench.figure.CitingRule;
 import io.rvi.bench.figure.DecisionTable;
+import io.rvi.bench.figure.FigureContext.Role;
 import io.rvi.bench.figure.FigureId;
 import io.rvi.bench.figure.Problem;
 import io.rvi.bench.figure.Severity;
@@ -154,9 +155,9 @@ public abstract class JmhAnalysis implements Analysis {
         score.main().equals(MainFigure.LOST) && Figures.value(score.cited()) > 0,
         Severity.UNSAFE,
         new Warning(Mark.PROMISE_BROKEN));
-    if (kind.isUnderLoad() && score.entry().forks() < CitingRule.MEASUREMENTS_MIN) {
-      String text =
-          DecisionTable.PREVIEW + ", fewer than " + CitingRule.MEASUREMENTS_MIN + " forks";
+    int needed = CitingRule.clustersNeeded(entry.periods().perFork());
+    if (kind.isUnderLoad() && entry.forks() < needed) {
+      String text = DecisionTable.PREVIEW + ", fewer than " + needed + " forks";
       verdict.add(new Problem(Severity.DEGRADED, Problem.Scope.LOADS, null, text, text));
     }
   }
@@ -206,11 +207,15 @@ public abstract class JmhAnalysis implements Analysis {
 
   private static DescribedFigure describe(Score score, long pooledOperations, JmhPlan asked) {
     Combination combination = score.entry().combination();
-
+    int size = Math.max(1, score.figure().forks());
+    int forks = score.entry().forks();
+    Measurement sample =
+        score.entry().periods().perFork() > 1 && size > forks
+            ? Measurement.ofPeriods(NAME, score.cell().name(), size)
+            : Measurement.ofTrials(NAME, score.cell().name(), size);
     Measurement how =
-        Measurement.ofTrials(
-                JmhAnalysis.NAME, score.cell().name(), Math.max(1, score.figure().forks()))
-            .onClusters(Math.min(score.entry().forks(), Math.max(1, score.figure().forks())))
+        sample
+            .onClusters(Math.min(forks, size))
             .pooledOver(pooledOperations)
             .on(score.cell())
             .part(score.entry().name())
@@ -222,7 +227,14 @@ public abstract class JmhAnalysis implements Analysis {
     // Add these conditions before the parameters, because a citation that is too long drops its
     // last conditions.
     asked.conditions().forEach(how::under);
-    ParameterWords.conditions(combination, asked.changedParameters()).forEach(how::under);
+    boolean hasOwnLength =
+        combination.isPaired()
+            && score.main().role() == Role.BASELINE
+            && score.entry().rules().dividesFewForks();
+    (hasOwnLength
+            ? ParameterWords.withoutLength(combination, asked.changedParameters())
+            : ParameterWords.conditions(combination, asked.changedParameters()))
+        .forEach(how::under);
     if (score.main().kind().isUnderLoad()) {
       how.with(Basis.Trait.UNDER_LOAD, Basis.Trait.SPEED).under(Measurement.Condition.LINK_DELAY);
     } else if (score.main().kind() != MainFigure.Kind.TOTAL) {

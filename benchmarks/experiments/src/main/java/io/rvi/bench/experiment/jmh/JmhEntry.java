@@ -6,6 +6,7 @@ import io.rvi.bench.analysis.CrashCounts;
 import io.rvi.bench.analysis.FewRepetitions;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.analysis.LoadFigures;
+import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.figure.Figure;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Rules;
@@ -26,13 +27,23 @@ import tools.jackson.databind.JsonNode;
  *     entries for the same cell; may be empty
  * @param rules the rules that the entry was measured under
  */
-record JmhEntry(Combination combination, JsonNode json, String variant, Rules rules) {
+record JmhEntry(
+    Combination combination, JsonNode json, String variant, Rules rules, Periods periods) {
 
   /**
    * The fewest forks for a confidence interval. With two forks, Student's interval is too wide to
    * be useful.
    */
   static final int FORKS_FOR_INTERVAL = 3;
+
+  JmhEntry(Combination combination, JsonNode json, String variant, Rules rules) {
+    this(combination, json, variant, rules, Periods.NONE);
+  }
+
+  /** Adds the periods, which only a bundle has. */
+  JmhEntry in(RunData run) {
+    return new JmhEntry(combination, json, variant, rules, Periods.of(run, this));
+  }
 
   /** Returns a name that identifies this entry among a bundle's entries for one cell. */
   String name() {
@@ -62,9 +73,12 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
 
   /**
    * Describes the iterations, for example {@code measured in 5 iterations of 2 s}. Returns an empty
-   * string if they have no fixed length.
+   * string if they have no fixed length and no periods.
    */
   String iterations() {
+    if (periods.perFork() > 1 && forks() > 1) {
+      return "as %d periods on each of %d sets of fresh JVMs".formatted(periods.perFork(), forks());
+    }
     if (json.path("mode").asString("").equals("ss")) {
       return "";
     }
@@ -272,7 +286,9 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
           case TOTAL -> Map.entry(Figure.of(all.getSum(), unit, trials), "total of all trials");
           case OUTAGE -> Map.entry(mean(values, unit, trials), "averaged over forks");
           case LATENCY, TAIL, RATE ->
-              Map.entry(mean(values, unit, values.size()), "averaged over forks");
+              Map.entry(
+                  periods.applyTo(mean(values, unit, values.size()), cell, main),
+                  "averaged over forks");
         };
     Figure marked = marked(found.getKey(), cell, main, valuesByFork(metric));
     return Optional.of(new Score(this, cell, main, marked, values, found.getValue()));

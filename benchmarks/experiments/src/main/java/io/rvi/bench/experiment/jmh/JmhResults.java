@@ -95,15 +95,18 @@ public final class JmhResults {
     return run.derived(
         JmhResults.class,
         (plan, findings) ->
-            new JmhResults(
-                asked.combinations(),
-                asked.fixesUnits() ? Units.fixed(json(run)) : json(run),
-                Rules.of(plan)));
+            stored(run, asked, asked.fixesUnits() ? Units.fixed(json(run)) : json(run)));
   }
 
   /** The results in the units that JMH printed. */
   static JmhResults asPrinted(RunData run) {
-    return new JmhResults(JmhPlan.of(run).combinations(), json(run), Rules.of(run.plan()));
+    return stored(run, JmhPlan.of(run), json(run));
+  }
+
+  private static JmhResults stored(RunData run, JmhPlan asked, JsonNode json) {
+    JmhResults results = new JmhResults(asked.combinations(), json, Rules.of(run.plan()));
+    results.entries.replaceAll(entry -> entry.in(run));
+    return results;
   }
 
   private static JsonNode json(RunData run) {

@@ -3,7 +3,9 @@ package io.rvi.bench.experiment.jmh;
 import io.rvi.bench.analysis.Figures;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Describes a benchmark's parameters in words, for citations. It omits the parameters that the
@@ -23,7 +25,18 @@ final class ParameterWords {
   }
 
   static List<String> conditions(Combination combination, List<String> changed) {
-    return combination.params().entrySet().stream()
+    return conditions(combination.params(), changed);
+  }
+
+  /** Returns the conditions of a load that may end before the others. */
+  static List<String> withoutLength(Combination combination, List<String> changed) {
+    Map<String, String> params = new TreeMap<>(combination.params());
+    params.remove("seconds");
+    return conditions(params, changed);
+  }
+
+  private static List<String> conditions(Map<String, String> params, List<String> changed) {
+    return params.entrySet().stream()
         .filter(one -> ALWAYS.contains(one.getKey()) || changed.contains(one.getKey()))
         .map(one -> phrase(one.getKey(), one.getValue()))
         .filter(phrase -> !phrase.isEmpty())

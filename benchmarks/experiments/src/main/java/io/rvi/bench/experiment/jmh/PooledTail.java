@@ -3,21 +3,15 @@ package io.rvi.bench.experiment.jmh;
 import io.rvi.bench.analysis.LoadFigures;
 import io.rvi.bench.analysis.PooledPercentile;
 import io.rvi.bench.analysis.RunData;
-import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.figure.Figure;
-import io.rvi.bench.finding.Findings;
 import io.rvi.bench.finding.LoadFinding;
 import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.plan.Cell;
-import io.rvi.bench.plan.Plan;
 import io.rvi.bench.stats.SampleSize;
-import io.rvi.bench.verify.RawCheck;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * A p99 computed from the appends of all forks of a paired benchmark (one that measures several
@@ -28,8 +22,6 @@ import tools.jackson.databind.JsonNode;
  */
 record PooledTail(Score score, long operations) {
   private static final double QUANTILE = 0.99;
-
-  private record Fork(Plan plan, Findings findings) {}
 
   private record All(List<PooledTail> tails) {}
 
@@ -46,15 +38,15 @@ record PooledTail(Score score, long operations) {
 
   /** Returns one load of a cell from each fork, or none if the forks cannot be pooled. */
   static List<LoadFinding> loads(RunData run, JmhEntry entry, Cell cell) {
-    return loads(forks(run, entry), cell);
+    return loads(StoredFork.all(run, entry), cell);
   }
 
-  private static List<LoadFinding> loads(List<Fork> forks, Cell cell) {
-    return forks.stream().flatMap(fork -> fork.findings.loads(cell.name()).stream()).toList();
+  private static List<LoadFinding> loads(List<StoredFork> forks, Cell cell) {
+    return forks.stream().flatMap(fork -> fork.loads(cell.name())).toList();
   }
 
   private static Stream<PooledTail> of(RunData run, JmhEntry entry) {
-    List<Fork> forks = forks(run, entry);
+    List<StoredFork> forks = StoredFork.all(run, entry);
     LoadFigures rules = new LoadFigures(run.plan());
     return forks.isEmpty()
         ? Stream.empty()
@@ -67,36 +59,8 @@ record PooledTail(Score score, long operations) {
             .flatMap(Optional::stream);
   }
 
-  /**
-   * Returns the plan and findings of each fork, provided that each fork stored exactly one trial.
-   * Otherwise returns an empty list, because the stored trials would include warm-ups or failures,
-   * or would not be independent.
-   */
-  private static List<Fork> forks(RunData run, JmhEntry entry) {
-    Combination combination = entry.combination();
-    String parent = "jmh/" + Combination.directory(combination.benchmark(), combination.params());
-    if (!combination.isPaired()
-        || entry.trials() != entry.forks()
-        || run.hasDirectory(RawCheck.directory(parent, entry.forks()))) {
-      return List.of();
-    }
-    List<Fork> forks = new ArrayList<>();
-    for (int i = 0; i < entry.forks(); i++) {
-      String directory = RawCheck.directory(parent, i);
-      Optional<Plan> plan =
-          run.read(directory + TrialScores.PLAN, JsonNode.class)
-              .map(json -> RunFiles.plan(json.toString()));
-      Optional<Findings> findings = run.read(directory + TrialScores.FINDINGS, Findings.class);
-      if (plan.isEmpty() || findings.isEmpty()) {
-        return List.of();
-      }
-      forks.add(new Fork(plan.get(), findings.get()));
-    }
-    return forks;
-  }
-
   private static Optional<PooledTail> ofBackend(
-      JmhEntry entry, Cell cell, List<Fork> forks, LoadFigures rules) {
+      JmhEntry entry, Cell cell, List<StoredFork> forks, LoadFigures rules) {
     List<LoadFinding> loads = loads(forks, cell);
     return PooledPercentile.p99(loads, rules)
         .filter(p99 -> !entry.missedRate(cell))
@@ -112,10 +76,10 @@ record PooledTail(Score score, long operations) {
   }
 
   private static Optional<PooledTail> ofBaseline(
-      JmhEntry entry, Cell cell, List<Fork> forks, LoadFigures rules) {
+      JmhEntry entry, Cell cell, List<StoredFork> forks, LoadFigures rules) {
     List<SlowestTimes> times =
         forks.stream()
-            .flatMap(fork -> fork.findings.baselinesOf(cell, fork.plan.loadSpec()).stream())
+            .flatMap(fork -> fork.baselines(cell))
             .flatMap(found -> Stream.ofNullable(found.slowest()))
             .toList();
     long operations = times.stream().mapToLong(SlowestTimes::operations).sum();
@@ -136,7 +100,14 @@ record PooledTail(Score score, long operations) {
     return entry.reported(Labels.of(cell, entry.combination().cells(), main.name())).isEmpty()
         ? Optional.of(
             new PooledTail(
-                new Score(entry, cell, main, p99, List.of(), "all forks pooled"), operations))
+                new Score(
+                    entry,
+                    cell,
+                    main,
+                    entry.periods().applyTo(p99, cell, main),
+                    List.of(),
+                    "all forks pooled"),
+                operations))
         : Optional.empty();
   }
 }

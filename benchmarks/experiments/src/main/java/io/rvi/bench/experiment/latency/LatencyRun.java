@@ -113,12 +113,14 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
 
   /**
    * Returns the baselines' load spec, whose time is capped. A preview reports only their medians,
-   * so it needs far fewer appends.
+   * so it needs far fewer appends, and JMH reports nothing beyond their p99.
    */
   private LoadSpec baselineLoad() {
-    return Pairing.isShortened(plan)
-        ? Slicing.forMedians(Loads.forBaseline(plan.loadSpec()))
-        : Loads.forBaseline(plan.loadSpec());
+    LoadSpec capped = Loads.forBaseline(plan.loadSpec());
+    if (Pairing.isShortened(plan)) {
+      return Slicing.forMedians(capped);
+    }
+    return isOnlyLatency() ? Loads.forP99(capped) : capped;
   }
 
   /**
