@@ -70,10 +70,18 @@ final class Footnotes {
             .map(Uncitable::explanation);
     return Stream.of(
             footnote(NO_NUMBER, withheld.stream().sorted().map(Uncitable::explanation)),
+            remedy(),
             footnote("Use with caution", cautions),
             footnote(UNCITABLE + " Not citable", reasons))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** The remedy is for the user at the terminal, and not for the readers of a pasted table. */
+  private Optional<Block> remedy() {
+    return medium == Medium.TERMINAL && withheld.contains(Uncitable.CPU_STARVED)
+        ? Optional.of(new Paragraph("To measure those, lower ratePerSecond or use more CPUs."))
+        : Optional.empty();
   }
 
   private static Optional<Block> footnote(String heading, Stream<String> reasons) {

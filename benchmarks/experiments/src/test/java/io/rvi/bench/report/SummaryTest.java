@@ -165,7 +165,9 @@ final class SummaryTest {
         .containsExactly("replica dropped", "CPUs overloaded");
     assertThat(new FirstScreen(List.of(), data).quotation(""))
         .contains("Left out: a replica dropped out", "the CPUs were overloaded")
-        .doesNotContain("0.400", "0.800", "a JVM paused");
+        .doesNotContain("0.400", "0.800", "a JVM paused", "use more CPUs");
+    assertThat(String.join("\n", TextRenderer.render(Summary.of(data).table(), 200)))
+        .contains("use more CPUs");
     assertThat(new FirstScreen(List.of(), data, Summary.of(data).ofEverything()).quotation(""))
         .contains("0.400 ms†", "0.800 ms\\*†");
   }

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>Among such runs, those with a round trip below 5 ms come first if the reader gave none. Next,
- * the reader's own VALID runs are preferred, and then the reader's other simulations. Among the
+ * the reader's own sound runs are preferred, and then the reader's other simulations. Among the
  * best of these, a run that measured both protocols wins, because only its times can be compared.
  * After that, Kafka is preferred to rvi's ISR, then a usual client to one with a single request in
  * flight, and then a p99 to a median. Ties go to a typical network, then to the rate that is

@@ -131,11 +131,24 @@ public final class Source {
   }
 
   /**
-   * Whether this run's times can show that a time limit is met or missed. That requires a VALID run
-   * by the reader.
+   * Whether this run's times can show that a time limit is met or missed. That requires a run by
+   * the reader that is no preview and broke no guarantee. As in the run's own table, any other
+   * problem only casts {@linkplain #doubts doubt} on the figures that it concerns.
    */
   boolean decides() {
-    return !isPublished && data.conditions().standing().validity() == Validity.VALID;
+    if (isPublished || isValid()) {
+      return !isPublished;
+    }
+    List<Problem> problems = data.meanings().problems();
+    return data.conditions().standing().validity() == Validity.DEGRADED
+        && !problems.isEmpty()
+        && problems.stream()
+            .noneMatch(
+                one -> one.severity() == Severity.UNSAFE || Problem.onlyPreview(List.of(one)));
+  }
+
+  private boolean isValid() {
+    return data.conditions().standing().validity() == Validity.VALID;
   }
 
   String validity() {
@@ -156,7 +169,7 @@ public final class Source {
     if (isPublished) {
       return 1;
     }
-    return decides() ? 0 : 2;
+    return isValid() ? 0 : 2;
   }
 
   Sentence cite(CitedFigure figure, String text) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Determines the p99 latency and the stall time of a cluster sizing, and whether they meet the
- * reader's limits. Only physical bounds, failure detection timers and the reader's own VALID runs
+ * reader's limits. Only physical bounds, failure detection timers and the reader's own sound runs
  * can decide that. Other measurements are only shown, along with their conditions.
  *
  * <p>These rules apply to a time measured in the reader's own run:

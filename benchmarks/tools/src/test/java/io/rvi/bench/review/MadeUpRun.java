@@ -179,7 +179,11 @@ final class MadeUpRun {
   }
 
   MadeUpRun problem(Severity severity, Cell cell) {
-    Problem.Scope scope = new Problem.Scope("faults", cell.name(), "", false);
+    return problem(severity, "faults", cell);
+  }
+
+  MadeUpRun problem(Severity severity, String experiment, Cell cell) {
+    Problem.Scope scope = new Problem.Scope(experiment, cell.name(), "", false);
     problems.add(new Problem(severity, scope, null, "a problem", "a problem"));
     return this;
   }

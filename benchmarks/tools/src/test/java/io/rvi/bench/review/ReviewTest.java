@@ -237,10 +237,24 @@ final class ReviewTest {
 
   @Test
   void shouldSayWhyARunWasNotUsed() {
-    Source degraded = run.latency(RAFT, 10).problem(Severity.DEGRADED, ISR).own();
+    Source degraded = run.latency(RAFT, 10).problem(Severity.UNSAFE, ISR).own();
 
     assertThat(status(Family.RAFT, p99(50), degraded)).isEqualTo(Status.OPEN);
     assertThat(text(p99(50), degraded)).contains("not used", "DEGRADED times decide nothing");
+  }
+
+  @Test
+  void shouldJudgeALimitDespiteAnotherDesignsProblem() {
+    Source degraded = run.latency(RAFT, 10).problem(Severity.DEGRADED, "latency", ISR).own();
+
+    assertThat(status(Family.RAFT, p99(50), degraded)).isEqualTo(Status.MET);
+  }
+
+  @Test
+  void shouldJudgeNoLimitOnADesignWithAProblem() {
+    Source degraded = run.latency(RAFT, 10).problem(Severity.DEGRADED, "latency", RAFT).own();
+
+    assertThat(status(Family.RAFT, p99(50), degraded)).isEqualTo(Status.OPEN);
   }
 
   @Test
@@ -304,7 +318,7 @@ final class ReviewTest {
 
     assertThat(text(wanted, run.own()))
         .contains("Within the limit: a p99 of 4 ms", "Ruled out: a stall of 900 ms");
-    assertThat(text(wanted, run.problem(Severity.DEGRADED, ISR).own()))
+    assertThat(text(wanted, run.problem(Severity.UNSAFE, ISR).own()))
         .contains("This run does not decide the p99 limit.", "Ruled out: a stall of 900 ms");
   }
 
