@@ -156,13 +156,18 @@ final class FollowerAppendTest {
     assertThat(group.send(1, entries(2, 2, 3, 3)).get()).isEqualTo(-1);
   }
 
-  @Test
-  void shouldNotCommitAFirstEntryThatTheLeaderHasNotVerified() throws Exception {
-    followerWith(1);
+  /** A new leader sends the first entries, which the follower has, or a heartbeat if none match. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 3})
+  void shouldNotCommitTheEntryAfterARequestWithoutAPreviousEntry(int matching) throws Exception {
+    RaftLog log = followerWith(matching + 1L).getRaftLog();
 
-    group.send(1, entries(2, 0, 0, 0).setLeaderCommit(0)).get();
+    var request = entries(1, 0, 0, matching).setLeaderTerm(2).setLeaderCommit(matching);
+    assertThat(group.exchange(1, request).get().getServerReply().getSuccess()).isTrue();
 
-    assertThat(group.send(1, entries(2, 0, 0, 1)).get()).isZero();
+    assertThat(log.getLastCommittedIndex()).isEqualTo(matching - 1L);
+    assertThat(group.send(1, entries(2, 1, matching, matching + 1L)).get()).isEqualTo(matching);
+    assertThat(log.getTermIndex(matching).getTerm()).isEqualTo(2);
   }
 
   @Test
