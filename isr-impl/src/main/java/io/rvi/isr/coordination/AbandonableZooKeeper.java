@@ -1,5 +1,7 @@
 package io.rvi.isr.coordination;
 
+import static io.rvi.isr.coordination.FastReconnectHostProvider.serversOf;
+
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.WatchedEvent;
@@ -66,7 +68,7 @@ final class AbandonableZooKeeper extends ZooKeeper {
         connectString,
         sessionTimeoutMs,
         watcher,
-        new FastReconnectHostProvider(connectString, sessionTimeoutMs));
+        FastReconnectHostProvider.forNewSession(serversOf(connectString), sessionTimeoutMs));
   }
 
   static AbandonableZooKeeper open(
@@ -85,7 +87,7 @@ final class AbandonableZooKeeper extends ZooKeeper {
         askedTimeoutMs,
         new Guard(watcher),
         this,
-        new FastReconnectHostProvider(connectString, askedTimeoutMs));
+        FastReconnectHostProvider.forExistingSession(serversOf(connectString), askedTimeoutMs));
   }
 
   /**

@@ -2,9 +2,11 @@ package io.rvi.isr.coordination;
 
 import io.rvi.spi.StartException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.UUID;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ final class ClusterBootstrap {
   private final String connectString;
   private final @Nullable UUID expected;
   private final LoopExecutor loopExecutor;
+  private final Retries retries;
   private final Listener listener;
 
   /**
@@ -45,48 +48,52 @@ final class ClusterBootstrap {
       String connectString,
       @Nullable UUID expected,
       LoopExecutor loopExecutor,
+      Retries retries,
       Listener listener) {
     this.paths = paths;
     this.connectString = connectString;
     this.expected = expected;
     this.loopExecutor = loopExecutor;
+    this.retries = retries;
     this.listener = listener;
   }
 
   /** Starts the bootstrap, or restarts it after a reconnect. */
   void begin(Session by) {
     if (expected == null) {
-      createZNodes(by);
+      create(by, 0);
     } else {
       identify(by);
     }
   }
 
   /**
-   * Creates the cluster's znodes and then reads the cluster id. ZooKeeper executes a connection's
-   * requests in order, so only the last response matters.
+   * Creates the parents from the given one on, and then the cluster id. Each step waits for the one
+   * before it, so that a refusal cannot leave a cluster that has an id but lacks a parent.
    */
-  private void createZNodes(Session by) {
-    for (String parent : paths.parents()) {
-      create(by, parent, NOTHING);
-    }
-    create(by, paths.clusterId(), UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
-    identify(by);
-  }
-
-  /**
-   * Creates a znode and ignores the response, because the subsequent read of the cluster id shows
-   * the outcome.
-   */
-  private void create(Session by, String path, byte[] content) {
+  private void create(Session by, int step) {
+    List<String> parents = paths.parents();
+    boolean isId = step == parents.size();
+    String path = isId ? paths.clusterId() : parents.get(step);
+    Runnable next = isId ? () -> identify(by) : () -> create(by, step + 1);
     by.handle()
         .create(
             path,
-            content,
+            isId ? UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8) : NOTHING,
             Paths.OPEN,
             CreateMode.PERSISTENT,
-            (int code, String at, Object context, String name) -> {},
+            (int code, String at, Object context, String name) ->
+                loopExecutor.run(() -> created(Code.get(code), path, next, () -> create(by, step))),
             null);
+  }
+
+  private void created(Code code, String path, Runnable next, Runnable again) {
+    switch (code) {
+      // A server checks the parent's ACL first, so it also answers NOAUTH if the znode exists. The
+      // read of the cluster id shows whether a denial or a missing chroot matters.
+      case OK, NODEEXISTS, NOAUTH, NONODE -> next.run();
+      default -> retries.failed(code, path, again);
+    }
   }
 
   private void identify(Session by) {
@@ -95,18 +102,13 @@ final class ClusterBootstrap {
             paths.clusterId(),
             false,
             (code, at, context, data, stat) ->
-                loopExecutor.run(() -> identified(Code.get(code), data)),
+                loopExecutor.run(() -> identified(by, Code.get(code), data, stat)),
             null);
   }
 
-  private void identified(Code code, byte @Nullable [] data) {
-    if (code == Code.OK && data != null) {
-      UUID found = UUID.fromString(new String(data, StandardCharsets.UTF_8));
-      if (expected == null || expected.equals(found)) {
-        listener.bootstrapped(found);
-      } else {
-        foreign("holds cluster " + found);
-      }
+  private void identified(Session by, Code code, byte @Nullable [] data, @Nullable Stat stat) {
+    if (stat != null) {
+      compare(ZNode.of(paths.clusterId(), data, stat));
     } else if (code == Code.NONODE && expected != null) {
       foreign("holds no cluster");
     } else if (code == Code.NONODE || code == Code.NOAUTH) {
@@ -119,6 +121,29 @@ final class ClusterBootstrap {
                   + paths.root()
                   + ": check that the chroot, if any, exists and that its ACL allows world:anyone",
               null));
+    } else {
+      retries.failed(code, paths.clusterId(), () -> identify(by));
+    }
+  }
+
+  private void compare(ZNode id) {
+    UUID found;
+    try {
+      found = UUID.fromString(id.text());
+    } catch (IllegalArgumentException e) {
+      listener.foreign(
+          new StartException(
+              StartException.Kind.SERVICE,
+              ("ZooKeeper at %s holds \"%s\" in %s, which is not a cluster id: restore that"
+                      + " znode, or delete it if the cluster is new")
+                  .formatted(connectString, id.text(), id.path()),
+              e));
+      return;
+    }
+    if (expected == null || expected.equals(found)) {
+      listener.bootstrapped(found);
+    } else {
+      foreign("holds cluster " + found);
     }
   }
 

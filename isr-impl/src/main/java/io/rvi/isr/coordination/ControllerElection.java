@@ -37,6 +37,7 @@ final class ControllerElection {
   private final ZNodeMirror mirror;
   private final LongPredicate deadSession;
   private final LoopExecutor loopExecutor;
+  private final Retries retries;
   private final CoordinationListener listener;
   private @Nullable Session session;
   private boolean standing;
@@ -59,12 +60,14 @@ final class ControllerElection {
       ZNodeMirror mirror,
       LongPredicate deadSession,
       LoopExecutor loopExecutor,
+      Retries retries,
       CoordinationListener listener) {
     this.paths = paths;
     this.node = node;
     this.mirror = mirror;
     this.deadSession = deadSession;
     this.loopExecutor = loopExecutor;
+    this.retries = retries;
     this.listener = listener;
   }
 
@@ -102,6 +105,10 @@ final class ControllerElection {
   /** Resigns, and reads the current controller again. */
   void standAgain() {
     resign();
+    lookAgain();
+  }
+
+  private void lookAgain() {
     mirror.reread(paths.controllerEpoch());
     mirror.reread(paths.controller());
     mirror.whenAtRest(this::look);
@@ -167,12 +174,11 @@ final class ControllerElection {
     standing = false;
     if (code == Code.OK) {
       win(by, asked);
-    }
-    if (code == Code.NODEEXISTS || code == Code.BADVERSION || code == Code.NONODE) {
+    } else if (code == Code.NODEEXISTS || code == Code.BADVERSION || code == Code.NONODE) {
       // Another node has acted since the mirror's read, so retry once the mirror has caught up.
-      mirror.reread(paths.controllerEpoch());
-      mirror.reread(paths.controller());
-      mirror.whenAtRest(this::look);
+      lookAgain();
+    } else {
+      retries.failed(code, paths.controller(), this::lookAgain);
     }
   }
 

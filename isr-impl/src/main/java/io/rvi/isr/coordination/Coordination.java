@@ -43,6 +43,7 @@ public final class Coordination {
   private final CoordinationListener listener;
   private final Paths paths;
   private final LoopExecutor loopExecutor;
+  private final Retries retries;
   private final ZooKeeperConnection connection;
   private final ZNodeMirror mirror;
   private final Registration registration;
@@ -80,25 +81,33 @@ public final class Coordination {
         "ZooKeeper at "
             + spec.connectString()
             + " does not respond: start it, or correct its address";
+    this.retries =
+        new Retries(spec.connectString(), this::afterPause, refusal -> obstacle = refusal);
     int timeoutMs = Math.toIntExact(spec.sessionTimeout().toMillis());
     this.connection =
         new ZooKeeperConnection(
             spec.connectString(), timeoutMs, loopExecutor, new ConnectionEvents());
-    this.mirror = new ZNodeMirror(paths.root(), loopExecutor, new MirrorEvents());
+    this.mirror = new ZNodeMirror(paths.root(), loopExecutor, retries, new MirrorEvents());
     this.registration =
         new Registration(
             paths,
             spec.node(),
             spec.storageId().toString(),
             loopExecutor,
+            retries,
             new RegistrationEvents());
     this.controllerElection =
         new ControllerElection(
-            paths, spec.node(), mirror, registration::isDead, loopExecutor, listener);
-    this.writes = new StateWrites(paths, loopExecutor);
+            paths, spec.node(), mirror, registration::isDead, loopExecutor, retries, listener);
+    this.writes = new StateWrites(paths, loopExecutor, retries);
     this.bootstrap =
         new ClusterBootstrap(
-            paths, spec.connectString(), spec.clusterId(), loopExecutor, new BootstrapEvents());
+            paths,
+            spec.connectString(),
+            spec.clusterId(),
+            loopExecutor,
+            retries,
+            new BootstrapEvents());
   }
 
   /**
@@ -164,7 +173,9 @@ public final class Coordination {
   }
 
   /**
-   * Reads a partition's state. The result is at least as new as the state at the time of the call.
+   * Reads a partition's state, once the session's server has caught up with its leader. The result
+   * can still be stale, because a deposed ZooKeeper leader answers a sync without asking a quorum.
+   * Only a write or {@link #confirmState} proves that a state is current.
    *
    * @param current called on the loop; the read waits for a connection. A caller that retries must
    *     pass an equal callback each time, so that its waiting reads are merged into one.
@@ -203,9 +214,11 @@ public final class Coordination {
   }
 
   /**
-   * Runs a task once the listener has received every change made before this call.
+   * Runs a task once the listener has received every change that ZooKeeper's leader knew of at this
+   * call. As in {@link #readState}, a deposed leader can miss later ones.
    *
-   * @param cutOff the task to run instead if the connection is broken, or breaks in the meantime
+   * @param cutOff the task to run instead if the connection is broken, or a request fails in the
+   *     meantime
    */
   public void whenInStep(Runnable inStep, Runnable cutOff) {
     if (synced) {
@@ -263,6 +276,10 @@ public final class Coordination {
     return loop.schedule(() -> loopExecutor.run(work), delayMs, TimeUnit.MILLISECONDS);
   }
 
+  private void afterPause(Runnable work) {
+    ScheduledFuture<?> unused = after(Retries.PAUSE_MS, work);
+  }
+
   private void startTimedOut() {
     if (!started.isDone()) {
       fail(new StartException(StartException.Kind.SERVICE, obstacle, null));
@@ -301,6 +318,7 @@ public final class Coordination {
     @Override
     public void connected(Session connected) {
       suspensionTimer.disarm();
+      retries.connected();
       long askedMs = spec.sessionTimeout().toMillis();
       if (connected.timeoutMs() > askedMs) {
         fail(connected.tooLong(spec));

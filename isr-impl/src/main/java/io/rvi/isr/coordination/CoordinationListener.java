@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the cluster's events on the node's event loop. Events may repeat or skip intermediate
- * states, but never regress within a session. Events may be stale, so any decision that is based on
- * them must be made by compare-and-set.
+ * states, but never regress within a session. Changes to different znodes can arrive out of order.
+ * Events may be stale, so any decision that is based on them must be made by compare-and-set.
  */
 public interface CoordinationListener {
   /**

@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * will follow, the provider watches for the client to read {@code DISABLE_AUTO_WATCH_RESET}. The
  * client reads that setting on each new connection, and from then on it sleeps before every
  * attempt.
+ *
+ * <p>The client limits each attempt to the session timeout divided by {@link #size}, so that it can
+ * try every server before its session expires. A new session cannot expire yet, and takes a quorum
+ * write to create, so this provider reports fewer servers until the client has set that limit.
  */
 final class FastReconnectHostProvider implements HostProvider {
   /** How long the client sleeps after each failed attempt. This sleep cannot be shortened. */
@@ -37,23 +41,40 @@ final class FastReconnectHostProvider implements HostProvider {
 
   private static final long LONGEST_PAUSE_MS = 1_000;
 
+  /**
+   * The least time for an attempt to create a session, unless the session timeout is shorter. That
+   * covers two round trips between any regions. More would let one hung server delay a start.
+   */
+  private static final int NEW_SESSION_MS = 1_000;
+
   private final HostProvider servers;
+  private final int firstSize;
   private final long pauseMs;
   private volatile @Nullable Thread dialling;
   private volatile boolean reached;
   private volatile boolean sleepsNext;
   private volatile boolean failed;
 
-  FastReconnectHostProvider(String connectString, int sessionTimeoutMs) {
-    this(
-        new StaticHostProvider(new ConnectStringParser(connectString).getServerAddresses()),
-        sessionTimeoutMs);
-  }
-
-  FastReconnectHostProvider(HostProvider servers, int sessionTimeoutMs) {
+  private FastReconnectHostProvider(HostProvider servers, int sessionTimeoutMs, int firstSize) {
     this.servers = servers;
+    this.firstSize = firstSize;
     long betweenMs = Math.min(LONGEST_PAUSE_MS, sessionTimeoutMs / ATTEMPTS_A_SESSION);
     this.pauseMs = Math.max(0, betweenMs - CLIENT_PAUSE_MS);
+  }
+
+  static FastReconnectHostProvider forNewSession(HostProvider servers, int sessionTimeoutMs) {
+    int attempts = Math.max(1, sessionTimeoutMs / NEW_SESSION_MS);
+    return new FastReconnectHostProvider(
+        servers, sessionTimeoutMs, Math.min(attempts, servers.size()));
+  }
+
+  static FastReconnectHostProvider forExistingSession(HostProvider servers, int sessionTimeoutMs) {
+    return new FastReconnectHostProvider(servers, sessionTimeoutMs, servers.size());
+  }
+
+  /** ZooKeeper's own provider of the servers in a connect string. */
+  static HostProvider serversOf(String connectString) {
+    return new StaticHostProvider(new ConnectStringParser(connectString).getServerAddresses());
   }
 
   /** Whether any server has accepted the session. */
@@ -75,9 +96,10 @@ final class FastReconnectHostProvider implements HostProvider {
     };
   }
 
+  /** The client calls this in its constructor, and again whenever a server accepts it. */
   @Override
   public int size() {
-    return servers.size();
+    return dialling == null ? firstSize : servers.size();
   }
 
   /** Called only by the client's thread, just before it connects. */

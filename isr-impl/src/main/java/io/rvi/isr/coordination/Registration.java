@@ -35,6 +35,7 @@ final class Registration {
   private final String storageId;
 
   private final LoopExecutor loopExecutor;
+  private final Retries retries;
   private final Listener listener;
   private final Set<Long> deadSessions = new HashSet<>();
   private @Nullable Session session;
@@ -52,13 +53,19 @@ final class Registration {
   }
 
   Registration(
-      Paths paths, NodeId node, String storageId, LoopExecutor loopExecutor, Listener listener) {
+      Paths paths,
+      NodeId node,
+      String storageId,
+      LoopExecutor loopExecutor,
+      Retries retries,
+      Listener listener) {
 
     this.path = paths.node(node);
     this.node = node;
     this.storageId = storageId;
 
     this.loopExecutor = loopExecutor;
+    this.retries = retries;
     this.listener = listener;
   }
 
@@ -120,9 +127,7 @@ final class Registration {
     } else if (code == Code.NODEEXISTS) {
       look(by);
     } else {
-      // The connection was lost. Registration is retried after the reconnect, in this session or a
-      // new one.
-      underWay = false;
+      failed(code);
     }
   }
 
@@ -135,9 +140,7 @@ final class Registration {
                 loopExecutor.run(
                     () ->
                         looked(
-                            by,
-                            Code.get(code),
-                            data == null || stat == null ? null : ZNode.of(path, data, stat))),
+                            by, Code.get(code), stat == null ? null : ZNode.of(path, data, stat))),
             null);
   }
 
@@ -149,7 +152,7 @@ final class Registration {
       underWay = false;
       ensure();
     } else if (found == null) {
-      underWay = false;
+      failed(code);
     } else if (found.owner() == by.id()) {
       done(by, found.czxid());
     } else if (ZNodeFields.of(found).text(STORAGE_ID).equals(storageId)) {
@@ -180,8 +183,6 @@ final class Registration {
                 loopExecutor.run(
                     () -> {
                       if (by.equals(session)) {
-                        // Whatever the response is, the znode must be read to learn its owner and
-                        // czxid.
                         replaced(by, Code.get(code));
                       }
                     }),
@@ -189,11 +190,18 @@ final class Registration {
   }
 
   private void replaced(Session by, Code code) {
-    if (code == Code.CONNECTIONLOSS || code == Code.SESSIONEXPIRED) {
-      underWay = false;
-    } else {
+    if (code == Code.OK || code == Code.NONODE || code == Code.BADVERSION) {
+      // Whoever has changed the znode, it must be read to learn its owner and czxid.
       look(by);
+    } else {
+      failed(code);
     }
+  }
+
+  /** Starts again from the first step, because the znode may change hands in the meantime. */
+  private void failed(Code code) {
+    underWay = false;
+    retries.failed(code, path, this::ensure);
   }
 
   private void done(Session by, long czxid) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads partition states, and writes them by compare-and-set. Each write is sent at most once, and
- * waits if there is no connection. If its response is lost, its outcome is unknown. The protocol
- * then writes again with the same expected version, which fences the lost write.
+ * waits if there is no connection. If it is refused or its response is lost, its outcome is
+ * unknown. The protocol then writes again with the same expected version, which fences the lost
+ * write.
  */
 final class StateWrites {
   /**
@@ -33,12 +35,13 @@ final class StateWrites {
 
   private final Paths paths;
   private final LoopExecutor loopExecutor;
+  private final Retries retries;
   private final Queue<Waiting> waiting = new ArrayDeque<>();
 
   /**
-   * The reads that wait for a connection. A read has no outcome that could report a refusal, so
-   * none is refused. Instead, equal reads are merged, which leaves one for each caller and
-   * partition however often the caller retries.
+   * The reads that wait for a connection, or for the pause after a failure. A read has no outcome
+   * that could report a refusal, so none is refused. Instead, equal reads are merged, which leaves
+   * one for each caller and partition however often the caller retries.
    */
   private final Set<Read> waitingReads = new LinkedHashSet<>();
 
@@ -51,9 +54,10 @@ final class StateWrites {
 
   private record Read(TopicPartition partition, Consumer<VersionedState> current) {}
 
-  StateWrites(Paths paths, LoopExecutor loopExecutor) {
+  StateWrites(Paths paths, LoopExecutor loopExecutor, Retries retries) {
     this.paths = paths;
     this.loopExecutor = loopExecutor;
+    this.retries = retries;
   }
 
   void connected(Session connected) {
@@ -62,6 +66,10 @@ final class StateWrites {
     List<Waiting> due = List.copyOf(waiting);
     waiting.clear();
     due.forEach(next -> next.send.accept(connected));
+    sendWaitingReads();
+  }
+
+  private void sendWaitingReads() {
     List<Read> reads = List.copyOf(waitingReads);
     waitingReads.clear();
     reads.forEach(this::send);
@@ -141,9 +149,8 @@ final class StateWrites {
   }
 
   /**
-   * Reads a partition's state, and retries after each reconnect. The result is at least as new as
-   * the state at the time of this call. Waiting reads of one partition with equal callbacks are
-   * answered by a single call.
+   * Reads a partition's state, after a sync, and retries until both requests succeed. Waiting reads
+   * of one partition with equal callbacks are answered by a single call.
    */
   void read(TopicPartition partition, Consumer<VersionedState> current) {
     send(new Read(partition, current));
@@ -157,7 +164,9 @@ final class StateWrites {
     }
     long sentOn = connections;
     String path = path(read.partition());
-    by.handle().sync(path, (code, at, context) -> {}, null);
+    // The responses arrive in order, so the read does not have to wait for that of the sync.
+    AtomicInteger syncCode = new AtomicInteger();
+    by.handle().sync(path, (code, at, context) -> syncCode.set(code), null);
     by.handle()
         .getData(
             path,
@@ -165,18 +174,21 @@ final class StateWrites {
             (code, at, context, data, stat) ->
                 loopExecutor.run(
                     () -> {
-                      if (data != null && stat != null) {
+                      Code synced = Code.get(syncCode.get());
+                      Code result = synced == Code.OK ? Code.get(code) : synced;
+                      if (result == Code.OK) {
                         read.current().accept(StateText.state(ZNode.of(path, data, stat)));
-                      } else if (Code.get(code) != Code.NONODE) {
-                        retry(read, sentOn);
+                      } else if (result != Code.NONODE) {
+                        retry(read, sentOn, result);
                       }
                     }),
             null);
   }
 
-  private void retry(Read read, long failedOn) {
+  private void retry(Read read, long failedOn, Code code) {
     if (failedOn == connections) {
       waitingReads.add(read);
+      retries.failed(code, path(read.partition()), this::sendWaitingReads);
     } else {
       // The reconnect was reported before this failure, and there may never be another.
       send(read);
@@ -224,8 +236,13 @@ final class StateWrites {
       case OK -> outcome.accept(new WriteOutcome.Committed(version));
       case BADVERSION, NODEEXISTS -> readCurrent(by, path, outcome);
       case NONODE -> outcome.accept(new WriteOutcome.Rejected(null));
-      default -> outcome.accept(new WriteOutcome.Unknown());
+      default -> failed(code, path, outcome);
     }
+  }
+
+  private void failed(Code code, String path, Consumer<WriteOutcome> outcome) {
+    retries.failed(code, path);
+    outcome.accept(new WriteOutcome.Unknown());
   }
 
   /**
@@ -240,11 +257,11 @@ final class StateWrites {
             (code, at, context, data, stat) ->
                 loopExecutor.run(
                     () -> {
-                      if (Code.get(code) == Code.OK && data != null && stat != null) {
+                      if (Code.get(code) == Code.OK) {
                         outcome.accept(
                             new WriteOutcome.Rejected(current(ZNode.of(path, data, stat))));
                       } else {
-                        outcome.accept(new WriteOutcome.Unknown());
+                        failed(Code.get(code), path, outcome);
                       }
                     }),
             null);

@@ -2,6 +2,7 @@ package io.rvi.isr.coordination;
 
 import java.nio.charset.StandardCharsets;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A znode as it was read.
@@ -13,10 +14,11 @@ import org.apache.zookeeper.data.Stat;
  * @param owner the session that owns an ephemeral znode, or 0 for a persistent one
  */
 record ZNode(String path, String text, int version, long czxid, long mzxid, long owner) {
-  static ZNode of(String path, byte[] data, Stat stat) {
+  /** Reads null data, which ZooKeeper's shell stores by default, as empty. */
+  static ZNode of(String path, byte @Nullable [] data, Stat stat) {
     return new ZNode(
         path,
-        new String(data, StandardCharsets.UTF_8),
+        data == null ? "" : new String(data, StandardCharsets.UTF_8),
         stat.getVersion(),
         stat.getCzxid(),
         stat.getMzxid(),

@@ -6,27 +6,31 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A cache of the cluster's znodes. It can be stale, so it never decides anything by itself.
  *
- * <p>A recursive watch is set before a session's first read, and each event triggers a read of its
- * path. After a reconnect, a scan reads every znode again, and responses from the earlier
+ * <p>A recursive watch is set before a connection's first read, and each event triggers a read of
+ * its path. After a reconnect, a scan reads every znode again, and responses from the earlier
  * connection are dropped. At most one read per path is in flight: events that arrive during that
  * read are merged into one further read.
+ *
+ * <p>A request that fails counts as in flight until its repetition is answered. An incomplete scan
+ * therefore never ends, and cannot treat the znodes that it missed as deleted.
  */
 final class ZNodeMirror {
   private final String root;
   private final LoopExecutor loopExecutor;
+  private final Retries retries;
   private final Listener listener;
   private final NavigableMap<String, ZNode> nodes = new TreeMap<>();
 
@@ -36,18 +40,23 @@ final class ZNodeMirror {
   /** The paths that the current scan has found, or null if no scan is in progress. */
   private @Nullable Set<String> found;
 
+  /** One instance, so that the client keeps one watcher however often the watch is set. */
+  private final Watcher watcher = this::event;
+
   private final List<Waiting> atRest = new ArrayList<>();
   private int requests;
   private int generation;
-  private @Nullable ZooKeeper watching;
+
+  /** The session to read from, or null until its server has caught up and the watch is set. */
   private @Nullable Session session;
 
   /**
    * A task that waits until no read is in flight.
    *
-   * @param cutOff the task to run instead if the connection breaks first
+   * @param cutOff the task to run instead if a request fails or the connection breaks first, or
+   *     null if the task outlasts failed requests
    */
-  private record Waiting(Runnable work, Runnable cutOff) {}
+  private record Waiting(Runnable work, @Nullable Runnable cutOff) {}
 
   /** Receives the changes that the mirror observes, on the event loop. */
   interface Listener {
@@ -61,9 +70,10 @@ final class ZNodeMirror {
     void synced();
   }
 
-  ZNodeMirror(String root, LoopExecutor loopExecutor, Listener listener) {
+  ZNodeMirror(String root, LoopExecutor loopExecutor, Retries retries, Listener listener) {
     this.root = root;
     this.loopExecutor = loopExecutor;
+    this.retries = retries;
     this.listener = listener;
   }
 
@@ -80,41 +90,59 @@ final class ZNodeMirror {
   /** Reads all znodes again in this session. The root must exist. */
   void connected(Session connected) {
     generation++;
-    session = connected;
+    session = null;
     reading.clear();
-    requests = 0;
+    requests = 1; // The read of the root, with the requests that precede it.
     found = new HashSet<>();
-    // The session's server may lag. The sync ensures that the following reads see every change made
-    // before this call.
-    connected.handle().sync(root, (code, path, context) -> {}, null);
-    if (watching != connected.handle()) {
-      int asked = generation;
-      connected
-          .handle()
-          .addWatch(
-              root,
-              this::event,
-              AddWatchMode.PERSISTENT_RECURSIVE,
-              (code, path, context) -> loopExecutor.run(() -> watched(asked, connected, code)),
-              null);
-    } else {
-      // The watch is already in place: the client restored it when it reconnected, before sending
-      // any new request.
-      read(root);
-    }
+    sync(connected);
+  }
+
+  /** Lets a lagging server catch up, so that no read returns less than an earlier one did. */
+  private void sync(Session by) {
+    int asked = generation;
+    by.handle()
+        .sync(
+            root,
+            (code, at, context) ->
+                respond(asked, root, Code.get(code), () -> watch(by), () -> sync(by)),
+            null);
   }
 
   /**
-   * Forgets the connection and drops any responses that still arrive. This method is also called
-   * when a response is lost, because an incomplete scan must not treat the znodes that it missed as
-   * deleted.
+   * Sets the watch, even after a reconnect. The client restores the watch by itself, but does not
+   * notice if the server refuses that request.
    */
+  private void watch(Session by) {
+    int asked = generation;
+    by.handle()
+        .addWatch(
+            root,
+            watcher,
+            AddWatchMode.PERSISTENT_RECURSIVE,
+            (code, at, context) ->
+                respond(asked, root, Code.get(code), () -> scan(by), () -> watch(by)),
+            null);
+  }
+
+  private void scan(Session by) {
+    session = by;
+    requests--;
+    read(root);
+  }
+
+  /** Forgets the connection and drops any responses that still arrive. */
   void disconnected() {
     generation++;
     session = null;
-    List<Waiting> cutOff = List.copyOf(atRest);
+    cutOff();
     atRest.clear();
-    cutOff.forEach(waiting -> waiting.cutOff().run());
+  }
+
+  /** Turns away the callers of {@link #whenInStep}, which would otherwise pile up. */
+  private void cutOff() {
+    List<Runnable> due = atRest.stream().map(Waiting::cutOff).filter(Objects::nonNull).toList();
+    atRest.removeIf(waiting -> waiting.cutOff() != null);
+    due.forEach(Runnable::run);
   }
 
   /** Reads a path again, as if a watch event had been received for it. */
@@ -129,10 +157,10 @@ final class ZNodeMirror {
    * task is dropped if the connection breaks first.
    */
   void whenAtRest(Runnable work) {
-    whenAtRest(work, () -> {});
+    whenAtRest(work, null);
   }
 
-  private void whenAtRest(Runnable work, Runnable cutOff) {
+  private void whenAtRest(Runnable work, @Nullable Runnable cutOff) {
     if (requests == 0) {
       work.run();
     } else {
@@ -141,9 +169,10 @@ final class ZNodeMirror {
   }
 
   /**
-   * Runs a task once every change made before this call has been read.
+   * Runs a task once every change that ZooKeeper's leader knew of at this call has been read.
    *
-   * @param cutOff the task to run instead if there is no connection, or it breaks in the meantime
+   * @param cutOff the task to run instead if there is no connection, or a request fails in the
+   *     meantime
    */
   void whenInStep(Runnable inStep, Runnable cutOff) {
     Session by = session;
@@ -157,7 +186,10 @@ final class ZNodeMirror {
             (code, path, context) ->
                 loopExecutor.run(
                     () -> {
-                      if (Code.get(code) == Code.OK && session != null) {
+                      if (Code.get(code) != Code.OK) {
+                        retries.failed(Code.get(code), root);
+                        cutOff.run();
+                      } else if (session != null) {
                         whenAtRest(inStep, cutOff);
                       } else {
                         cutOff.run();
@@ -166,12 +198,22 @@ final class ZNodeMirror {
             null);
   }
 
-  private void watched(int asked, Session by, int code) {
-    if (asked != generation || code != Code.OK.intValue()) {
-      return;
-    }
-    watching = by.handle();
-    read(root);
+  /** Passes a response to the loop, which ignores it unless its connection is the current one. */
+  private void respond(int asked, String path, Code code, Runnable answered, Runnable again) {
+    Runnable failed =
+        () -> {
+          retries.failed(code, path, ifCurrent(asked, again));
+          cutOff();
+        };
+    loopExecutor.run(ifCurrent(asked, code == Code.OK || code == Code.NONODE ? answered : failed));
+  }
+
+  private Runnable ifCurrent(int asked, Runnable work) {
+    return () -> {
+      if (asked == generation) {
+        work.run();
+      }
+    };
   }
 
   private void event(WatchedEvent event) {
@@ -191,31 +233,33 @@ final class ZNodeMirror {
     }
     reading.put(path, false);
     requests++;
+    getData(by, path);
+  }
+
+  private void getData(Session by, String path) {
     int asked = generation;
     by.handle()
         .getData(
             path,
             false,
             (code, at, context, data, stat) ->
-                loopExecutor.run(() -> answered(asked, path, Code.get(code), data, stat)),
+                respond(
+                    asked,
+                    path,
+                    Code.get(code),
+                    () -> answered(by, path, data, stat),
+                    () -> getData(by, path)),
             null);
   }
 
-  private void answered(
-      int asked, String path, Code code, byte @Nullable [] data, @Nullable Stat stat) {
-    if (asked != generation) {
-      return;
-    }
-    if (code != Code.OK && code != Code.NONODE) {
-      disconnected();
-      return;
-    }
+  private void answered(Session by, String path, byte @Nullable [] data, @Nullable Stat stat) {
     requests--;
     boolean again = Boolean.TRUE.equals(reading.remove(path));
-    if (data != null && stat != null) {
+    if (stat != null) {
       store(ZNode.of(path, data, stat));
       if (found != null && found.add(path) && stat.getNumChildren() > 0) {
-        list(path);
+        requests++;
+        getChildren(by, path);
       }
     } else {
       remove(path);
@@ -226,30 +270,23 @@ final class ZNodeMirror {
     rest();
   }
 
-  private void list(String path) {
-    Session by = session;
-    if (by == null) {
-      return;
-    }
-    requests++;
+  private void getChildren(Session by, String path) {
     int asked = generation;
     by.handle()
         .getChildren(
             path,
             false,
             (int code, String at, Object context, List<String> children) ->
-                loopExecutor.run(() -> listed(asked, path, Code.get(code), children)),
+                respond(
+                    asked,
+                    path,
+                    Code.get(code),
+                    () -> listed(path, children),
+                    () -> getChildren(by, path)),
             null);
   }
 
-  private void listed(int asked, String path, Code code, @Nullable List<String> children) {
-    if (asked != generation) {
-      return;
-    }
-    if (code != Code.OK && code != Code.NONODE) {
-      disconnected();
-      return;
-    }
+  private void listed(String path, @Nullable List<String> children) {
     requests--;
     if (children != null) {
       children.forEach(child -> read(path + "/" + child));

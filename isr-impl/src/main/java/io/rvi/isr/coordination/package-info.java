@@ -35,7 +35,7 @@
  *
  * <p><b>Watches.</b> A watch event is only a hint. One persistent recursive watch reports which
  * path changed, and the node then reads that path. The node sets the watch before the first read of
- * a session. After each reconnect the node reads all znodes again, because events are lost while
+ * a connection. After each reconnect the node reads all znodes again, because events are lost while
  * the client is disconnected.
  *
  * <p><b>Threads.</b> Callbacks on ZooKeeper's threads only pass work to the node's event loop. The
@@ -45,7 +45,7 @@
  * loop.
  *
  * <p><b>Client pitfalls.</b> Each item describes a pitfall of using ZooKeeper and how the node
- * avoids it. Tests and comments refer to the pitfalls by the ids Z1 to Z23.
+ * avoids it. Tests and comments refer to the pitfalls by the ids Z1 to Z25.
  *
  * <ul>
  *   <li>Z1: a disconnected client cannot see its session expire. After being disconnected for a
@@ -83,6 +83,12 @@
  *   <li>Z23: the client abandons a session after the session timeout, although the servers expire
  *       no sessions while the ensemble has no quorum. The node resumes the session with a new
  *       ZooKeeper handle.
+ *   <li>Z24: a server can refuse any request and keep the connection, for example when it is
+ *       overloaded. The node waits for a reconnect only if the connection has ended, and otherwise
+ *       tries again after a pause.
+ *   <li>Z25: the client divides the session timeout among the servers, which can leave too little
+ *       time to create a session. The node allows a second for that, or the whole timeout if it is
+ *       shorter.
  * </ul>
  */
 @NullMarked

@@ -195,7 +195,7 @@ final class RequestDispatcher implements RequestHandler {
           .coordination()
           .whenInStep(
               () -> answerMetadata(caller, name),
-              () -> refuse(caller, WireError.NOT_READY, "the node has no session with ZooKeeper"));
+              () -> refuse(caller, WireError.NOT_READY, "the node cannot read from ZooKeeper"));
     }
   }
 

@@ -17,8 +17,8 @@ public sealed interface WriteOutcome {
   record Rejected(@Nullable VersionedState current) implements WriteOutcome {}
 
   /**
-   * The response was lost. The write may have been applied, or may yet be applied (pitfall Z2 in
-   * the package {@code io.rvi.isr.coordination}).
+   * The request was refused, or its response was lost. The write may have been applied, or may yet
+   * be applied (pitfall Z2 in the package {@code io.rvi.isr.coordination}).
    */
   record Unknown() implements WriteOutcome {}
 

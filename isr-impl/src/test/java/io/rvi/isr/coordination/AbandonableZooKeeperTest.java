@@ -39,7 +39,8 @@ final class AbandonableZooKeeperTest {
               server.connectString(),
               TIMEOUT_MS,
               event -> {},
-              new FastReconnectHostProvider(new Pausing(server, connecting, resume), TIMEOUT_MS));
+              FastReconnectHostProvider.forNewSession(
+                  new Pausing(server, connecting, resume), TIMEOUT_MS));
       Thread connection = connecting.get(1, TimeUnit.MINUTES);
 
       // when
@@ -90,7 +91,7 @@ final class AbandonableZooKeeperTest {
               server.connectString(),
               TIMEOUT_MS,
               event -> {},
-              new FastReconnectHostProvider(servers, TIMEOUT_MS));
+              FastReconnectHostProvider.forNewSession(servers, TIMEOUT_MS));
       handle.create("/alive", new byte[0], new ArrayList<>(Paths.OPEN), CreateMode.EPHEMERAL);
 
       // The client changes its state under this lock, so it stays connected throughout the block.

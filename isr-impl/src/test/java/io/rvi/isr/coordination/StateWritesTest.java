@@ -17,11 +17,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.OpCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that reads outlast a lost connection. The test's thread acts as the event loop. */
+/**
+ * Tests that reads outlast a lost connection and refusals. The test's thread acts as the event
+ * loop.
+ */
 final class StateWritesTest {
   private static final int TIMEOUT_MS = 60_000;
   private static final int WRITES_MAX = 65_536;
@@ -30,7 +34,11 @@ final class StateWritesTest {
 
   private final Paths paths = new Paths("test");
   private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
-  private final StateWrites writes = new StateWrites(paths, new LoopExecutor(loop::add));
+  private final List<Runnable> pauses = new ArrayList<>();
+  private final List<String> refusals = new ArrayList<>();
+  private final StateWrites writes =
+      new StateWrites(
+          paths, new LoopExecutor(loop::add), new Retries("local", pauses::add, refusals::add));
   private final List<AbandonableZooKeeper> handles = new ArrayList<>();
   private final List<VersionedState> results = new ArrayList<>();
   private LocalZooKeeper server;
@@ -108,6 +116,39 @@ final class StateWritesTest {
     // then
     awaitEarlierReads();
     assertThat(results).containsExactly(STORED);
+  }
+
+  @Test
+  void shouldRepeatRefusedReadsOnceAfterOnePause() throws Exception {
+    // given
+    writes.connected(live);
+    server.intercept(request -> request.setIsThrottled(request.type == OpCode.getData));
+    Consumer<VersionedState> caller = results::add;
+    for (int i = 0; i < 100; i++) {
+      writes.read(PARTITION, caller);
+    }
+    runUntil(() -> refusals.size() == 100);
+    server.intercept(request -> {});
+    awaitEarlierReads();
+    assertThat(results).as("the results during the pause").isEmpty();
+
+    // when
+    assertThat(pauses).hasSize(1);
+    pauses.get(0).run();
+
+    // then
+    awaitEarlierReads();
+    assertThat(results).containsExactly(STORED);
+  }
+
+  @Test
+  void shouldLeaveAReadToTheReconnectIfItsConnectionHasEnded() throws Exception {
+    writes.connected(closedSession());
+    writes.read(PARTITION, results::add);
+    runNext();
+
+    assertThat(pauses).isEmpty();
+    assertThat(refusals).isEmpty();
   }
 
   /** Relies on ZooKeeper to answer the requests of one session in order. */

@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
+import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ public final class LocalZooKeeper implements AutoCloseable {
   private final int port = FreePorts.next().port();
   private @Nullable ZooKeeperServer server;
   private @Nullable ServerCnxnFactory factory;
+  private volatile Consumer<Request> interceptor = request -> {};
 
   private LocalZooKeeper(Path root, int tickMs) {
     this.root = root;
@@ -77,7 +80,14 @@ public final class LocalZooKeeper implements AutoCloseable {
   /** Restarts the server with the same data and port. */
   public void restart() {
     try {
-      ZooKeeperServer created = new ZooKeeperServer(root.toFile(), root.toFile(), tickMs);
+      ZooKeeperServer created =
+          new ZooKeeperServer(root.toFile(), root.toFile(), tickMs) {
+            @Override
+            public void submitRequestNow(Request request) {
+              interceptor.accept(request);
+              super.submitRequestNow(request);
+            }
+          };
       created.setMaxSessionTimeout(SESSION_MS_MAX);
       NIOServerCnxnFactory listening = new NIOServerCnxnFactory();
       listening.configure(
@@ -91,6 +101,14 @@ public final class LocalZooKeeper implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
     }
+  }
+
+  /**
+   * Passes each request to {@code next} where the server decides whether to throttle it. Later
+   * requests wait until it returns.
+   */
+  public void intercept(Consumer<Request> next) {
+    interceptor = next;
   }
 
   /** Advances the transaction id by writing, as another user of the ensemble would. */
