@@ -15,12 +15,17 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterEach;
@@ -41,10 +46,17 @@ final class ExternalZooKeeperTest {
   private ZooKeeperServer server;
   private ServerCnxnFactory listener;
   private String connect;
+  private volatile UnaryOperator<Request> interceptor = request -> request;
 
   @BeforeEach
   void start() throws Exception {
-    server = new ZooKeeperServer(temp.toFile(), temp.toFile(), 100);
+    server =
+        new ZooKeeperServer(temp.toFile(), temp.toFile(), 100) {
+          @Override
+          public void submitRequestNow(Request request) {
+            super.submitRequestNow(interceptor.apply(request));
+          }
+        };
     InetAddress loopback = InetAddress.getLoopbackAddress();
     listener = ServerCnxnFactory.createFactory(new InetSocketAddress(loopback, 0), 0);
     listener.startup(server);
@@ -105,6 +117,29 @@ final class ExternalZooKeeperTest {
   }
 
   @Test
+  void shouldNameAServerThatIsTooOld() {
+    interceptor =
+        request -> request.type == ZooDefs.OpCode.addWatch ? ofUnknownType(request) : request;
+
+    doctor("1s").expect(ExitCode.MACHINE, "127.0.0.1:" + listener.getLocalPort(), "3.6.0 or later");
+  }
+
+  /** With five addresses, ZooKeeper's client would allow each a fifth of the nodes' 1140 ms. */
+  @Test
+  void shouldWaitForASessionThatTakesLongerThanOneServersShareOfTheTimeout() {
+    interceptor =
+        request -> {
+          if (request.type == ZooDefs.OpCode.createSession) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(400));
+          }
+          return request;
+        };
+    connect = String.join(",", Collections.nCopies(5, "127.0.0.1:" + listener.getLocalPort()));
+
+    doctor("1s").expect(ExitCode.FINE, "FINE  zookeeper: " + connect);
+  }
+
+  @Test
   void shouldRefuseAnOpenPortThatGrantsNoSession() {
     listener.setZooKeeperServer(null);
     try {
@@ -119,6 +154,11 @@ final class ExternalZooKeeperTest {
     connect += "/";
 
     doctor("1s").expect(ExitCode.CONFIGURATION, "zookeeper", "must not end with /");
+  }
+
+  private static Request ofUnknownType(Request request) {
+    return new Request(
+        request.cnxn, request.sessionId, request.cxid, Integer.MAX_VALUE, null, request.authInfo);
   }
 
   private SmallRun doctor(String detection) {

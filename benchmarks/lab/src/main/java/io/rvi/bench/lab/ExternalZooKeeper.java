@@ -29,13 +29,19 @@ public final class ExternalZooKeeper {
    * a run would first write.
    *
    * @param sessionTimeout the session timeout that the nodes will request, if it is known
-   * @throws StartException if the session or the znode cannot be created, or the ensemble grants a
-   *     different timeout
+   * @throws StartException if the session or the znode cannot be created, the server is too old, or
+   *     the ensemble grants a different timeout
    */
   public void check(Optional<Duration> sessionTimeout) throws StartException {
     // A short session could expire while this JVM loads the client, so use a long one first.
     try (ZooKeeperProbe probe =
         ZooKeeperProbe.connect(servers, ZooKeeperProbe.SESSION_MS, CHECK_WAIT_MS)) {
+      if (!probe.hasRecursiveWatches(base)) {
+        throw new StartException(
+            StartException.Kind.SERVICE,
+            servers + " has no recursive watches, which nodes need; upgrade it to 3.6.0 or later",
+            null);
+      }
       String path = base;
       while (!path.isEmpty() && !probe.exists(path)) {
         path = parent(path);

@@ -4,20 +4,26 @@ import io.rvi.bench.os.LabException;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.FourLetterWordMain;
+import org.apache.zookeeper.client.HostProvider;
+import org.apache.zookeeper.client.StaticHostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.data.ACL;
@@ -100,6 +106,8 @@ final class ZooKeeperProbe implements AutoCloseable {
               connected.countDown();
             }
           },
+          false,
+          new PatientHosts(connect, sessionMs),
           new ZKClientConfig());
     } catch (IOException | IllegalArgumentException e) {
       throw new StartException(
@@ -148,6 +156,24 @@ final class ZooKeeperProbe implements AutoCloseable {
     return ask(path, () -> zooKeeper.exists(path, false) != null).orElse(false);
   }
 
+  /**
+   * Whether the server has the recursive watches of ZooKeeper 3.6.0. One that lacks them also
+   * closes the connection.
+   */
+  boolean hasRecursiveWatches(String path) {
+    return ask(
+            path,
+            () -> {
+              try {
+                zooKeeper.addWatch(path, AddWatchMode.PERSISTENT_RECURSIVE);
+                return true;
+              } catch (KeeperException.UnimplementedException e) {
+                return false;
+              }
+            })
+        .orElse(true);
+  }
+
   /** Creates an empty znode, unless it exists. */
   void create(String path, CreateMode mode) {
     ask(
@@ -180,6 +206,41 @@ final class ZooKeeperProbe implements AutoCloseable {
       zooKeeper.close(CLOSE_WAIT_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Gives an attempt to create a session as long as an ISR node does. The client allows the session
+   * timeout divided by {@link #size}, which can be too short for a quorum write between regions.
+   */
+  private record PatientHosts(HostProvider servers, int attemptsMax) implements HostProvider {
+    private static final int NEW_SESSION_MS = 1_000;
+
+    PatientHosts(String connect, int sessionMs) {
+      this(
+          new StaticHostProvider(new ConnectStringParser(connect).getServerAddresses()),
+          Math.max(1, sessionMs / NEW_SESSION_MS));
+    }
+
+    @Override
+    public int size() {
+      return Math.min(attemptsMax, servers.size());
+    }
+
+    @Override
+    public InetSocketAddress next(long spinDelay) {
+      return servers.next(spinDelay);
+    }
+
+    @Override
+    public void onConnected() {
+      servers.onConnected();
+    }
+
+    @Override
+    public boolean updateServerList(
+        Collection<InetSocketAddress> addresses, InetSocketAddress current) {
+      return servers.updateServerList(addresses, current);
     }
   }
 
