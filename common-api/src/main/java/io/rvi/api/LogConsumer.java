@@ -14,14 +14,16 @@ import java.util.List;
 public interface LogConsumer extends AutoCloseable {
   /**
    * Waits for records at the current positions and advances the positions past those returned.
+   * Returns as soon as any partition has records, so a slow or dead partition delays no other.
    *
    * @param timeout how long to wait for records to arrive. Any duration is allowed; with zero or
-   *     less, the call checks for records once. The call always waits for a read in flight, which
-   *     can take up to the client's request deadline.
+   *     less, the call checks for records once. Before it returns nothing, the call waits for a
+   *     read of every partition, which can take up to the client's request deadline.
    * @return records of one or more partitions, in offset order within each; empty if none arrived
    *     in time
    * @throws RequestFailedException if a partition cannot be read within the client's deadline and
-   *     no other partition returned records. The code is {@link ErrorCode#OFFSET_OUT_OF_RANGE} if
+   *     no other partition returned records, or if the partition's next read fails too. No record
+   *     is skipped, and you can poll again. The code is {@link ErrorCode#OFFSET_OUT_OF_RANGE} if
    *     records were deleted before they were read; seek to {@link ReplicatedLog#startOffset} to
    *     skip them.
    */

@@ -13,16 +13,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A consumer built on a client's ordinary reads, for backends that do not support long polling.
  * While there are no records, it reads again every millisecond. It owns no thread or connection.
+ *
+ * <p>A poll returns as soon as any partition has records, and leaves the other reads to later
+ * polls. Each partition has at most one read, in flight or finished, which bounds the memory.
  */
 public final class PollingConsumer implements LogConsumer {
-  private static final long POLL_INTERVAL_MS = 1;
+  private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
    * The size limit of one read from a partition. A consumer that keeps up with the log stays below
@@ -33,6 +36,9 @@ public final class PollingConsumer implements LogConsumer {
   private final LogClient client;
   private final String topic;
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
+
+  /** Gets a permit whenever a request of a cursor ends, to wake a poll. */
+  private final Semaphore replies = new Semaphore(0);
 
   /** The cursors by partition number, or null until the number of partitions is known. */
   private @Nullable List<Cursor> cursors;
@@ -51,33 +57,35 @@ public final class PollingConsumer implements LogConsumer {
   @Override
   public List<ConsumedRecord> poll(Duration timeout) {
     long startNanos = System.nanoTime();
+    long readDueNanos = startNanos;
+    cursors().forEach(Cursor::beginPoll);
     while (true) {
-      List<ConsumedRecord> records = readPartitions();
-      Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
-      if (!records.isEmpty() || waited.compareTo(timeout) >= 0) {
-        return records;
+      List<Cursor> all = cursors();
+      replies.drainPermits();
+      all.forEach(Cursor::settle);
+      // Throw before any position advances, or the records that it passes would be lost.
+      all.forEach(Cursor::throwIfOverdue);
+      long nowNanos = System.nanoTime();
+      if (all.stream().anyMatch(Cursor::hasRecords)) {
+        return takeRecords(all);
       }
-      pause();
+      if (all.stream().allMatch(Cursor::isChecked)) {
+        all.forEach(Cursor::throwIfFailed);
+        if (Duration.ofNanos(nowNanos - startNanos).compareTo(timeout) >= 0) {
+          return List.of();
+        }
+      }
+      if (nowNanos - readDueNanos >= 0) {
+        all.forEach(Cursor::readIfIdle);
+        readDueNanos = nowNanos + POLL_INTERVAL_NANOS;
+      }
+      awaitReply(readDueNanos - nowNanos);
     }
   }
 
-  private List<ConsumedRecord> readPartitions() {
-    List<Cursor> all = cursors();
-    all.forEach(Cursor::beginRead);
+  private static List<ConsumedRecord> takeRecords(List<Cursor> all) {
     List<ConsumedRecord> records = new ArrayList<>();
-    LogException failure = null;
-    for (Cursor cursor : all) {
-      try {
-        cursor.endRead(records);
-      } catch (LogException e) {
-        failure = e;
-      }
-    }
-    // Return the records even if another partition failed, because the positions have already
-    // advanced past them. A persistent failure will surface in a later poll.
-    if (failure != null && records.isEmpty()) {
-      throw failure;
-    }
+    all.forEach(cursor -> cursor.takeRecords(records));
     return records;
   }
 
@@ -147,30 +155,31 @@ public final class PollingConsumer implements LogConsumer {
           : new RequestFailedException(
               ErrorCode.INTERNAL, "reading topic " + topic + " failed: " + e.getCause(), e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new RequestFailedException(
-          ErrorCode.CLOSED, "the thread that consumed topic " + topic + " was interrupted", e);
+      throw interrupted(e);
     }
   }
 
-  private void pause() {
+  private void awaitReply(long nanosMax) {
     try {
-      closing.get(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
-      throw closed();
-    } catch (TimeoutException e) {
-      return; // The normal case: the consumer was not closed during the pause.
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("closing never fails", e);
+      var unused = replies.tryAcquire(nanosMax, TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new RequestFailedException(
-          ErrorCode.CLOSED, "the thread that consumed topic " + topic + " was interrupted", e);
+      throw interrupted(e);
     }
+  }
+
+  private RequestFailedException interrupted(InterruptedException cause) {
+    Thread.currentThread().interrupt();
+    return new RequestFailedException(
+        ErrorCode.CLOSED, "the thread that consumed topic " + topic + " was interrupted", cause);
   }
 
   private RequestFailedException closed() {
     return new RequestFailedException(
         ErrorCode.CLOSED, "the consumer of topic " + topic + " is closed");
+  }
+
+  private static boolean isOutOfRange(@Nullable LogException failure) {
+    return failure != null && failure.code() == ErrorCode.OFFSET_OUT_OF_RANGE;
   }
 
   /** How a position was set, which determines how an out-of-range error is handled. */
@@ -182,7 +191,7 @@ public final class PollingConsumer implements LogConsumer {
     READ
   }
 
-  /** The consumer's position in one partition, and any read in flight for that partition. */
+  /** The consumer's position in one partition, and the partition's one read. */
   private final class Cursor {
     private final ReplicatedLog log;
 
@@ -190,44 +199,157 @@ public final class PollingConsumer implements LogConsumer {
     private long position;
 
     private Origin origin = Origin.BEGINNING;
-    private @Nullable CompletableFuture<Batch> inFlight;
+
+    /** The read that has yet to be settled. */
+    private @Nullable CompletableFuture<Batch> read;
+
+    /** The log's start offset. It is requested only after {@link #read} was out of range. */
+    private @Nullable CompletableFuture<Long> start;
+
+    /** Whether {@link #read} began before this poll, and so can have missed newer records. */
+    private boolean isReadOld;
+
+    /** Whether {@link #read} began before a seek. Such a read is also old. */
+    private boolean isReadMisplaced;
+
+    /** Records from the position on that no poll has returned yet. */
+    private @Nullable Batch arrived;
+
+    /** Whether a read that began in this poll has found no records. */
+    private boolean isEmpty;
+
+    /** The failure of the last read, until a poll has thrown it or returned records instead. */
+    private @Nullable LogException failure;
+
+    /**
+     * Whether a poll has returned records instead of a failure, and no read has succeeded since.
+     */
+    private boolean isFailureOverdue;
 
     Cursor(ReplicatedLog log) {
       this.log = log;
     }
 
+    /** Keeps a read in flight, because repeated seeks would otherwise pile up reads. */
     void seek(long offset) {
       position = offset;
       origin = offset == 0 ? Origin.BEGINNING : Origin.SOUGHT;
+      isReadMisplaced = true;
+      arrived = null;
+      if (isOutOfRange(failure)) {
+        failure = null;
+      }
     }
 
-    void beginRead() {
-      inFlight = log.read(position, READ_BYTES_MAX, Consistency.COMMITTED);
+    void beginPoll() {
+      isReadOld = true;
+      isEmpty = false;
+      if (!isFailureOverdue) {
+        failure = null; // An earlier poll threw another partition's failure. Read this one again.
+      }
     }
 
-    void endRead(List<ConsumedRecord> into) {
-      CompletableFuture<Batch> begun = inFlight;
-      inFlight = null;
-      if (begun == null) {
+    void readIfIdle() {
+      if (read == null) {
+        read = watched(log.read(position, READ_BYTES_MAX, Consistency.COMMITTED));
+        isReadOld = false;
+        isReadMisplaced = false;
+      }
+    }
+
+    private <T> CompletableFuture<T> watched(CompletableFuture<T> request) {
+      var unused = request.whenComplete((result, thrown) -> replies.release());
+      return request;
+    }
+
+    /** Takes the outcome of the read, if it has ended. Does not block. */
+    void settle() {
+      CompletableFuture<Batch> ended = read;
+      if (ended == null || !ended.isDone() || (start != null && !start.isDone())) {
         return;
       }
       try {
-        Batch batch = await(begun);
+        succeeded(await(ended));
+      } catch (LogException e) {
+        if (!isOutOfRange(e)) {
+          failure = e;
+        } else if (origin == Origin.SOUGHT || isReadMisplaced) {
+          // Only a current read proves a seek wrong, because the log may have grown to the offset.
+          failure = isReadOld ? null : e;
+        } else if (start == null) {
+          start = watched(log.startOffset());
+          return;
+        } else {
+          settleRange(e, start);
+        }
+      }
+      read = null;
+      start = null;
+    }
+
+    private void succeeded(Batch batch) {
+      failure = null;
+      isFailureOverdue = false;
+      if (!isReadMisplaced) {
+        origin = Origin.READ;
+        arrived = batch.records().isEmpty() ? null : batch;
+        isEmpty |= !isReadOld;
+      }
+    }
+
+    private void settleRange(LogException refusal, CompletableFuture<Long> logStart) {
+      try {
+        long startOffset = await(logStart);
+        if (origin == Origin.READ && position < startOffset) {
+          failure = refusal;
+          return;
+        }
+        // The position was either the beginning, or is ahead of this replica's high watermark.
+        position = Math.max(position, startOffset);
+        isEmpty |= !isReadOld;
+      } catch (LogException e) {
+        failure = e;
+      }
+    }
+
+    boolean hasRecords() {
+      return arrived != null;
+    }
+
+    /** Whether this poll has learned that the partition has nothing to return. */
+    boolean isChecked() {
+      return isEmpty || failure != null;
+    }
+
+    /** Hands over the records that have arrived. A failure yields to the records of this poll. */
+    void takeRecords(List<ConsumedRecord> into) {
+      Batch batch = arrived;
+      if (batch != null) {
         batch.records().forEach(one -> into.add(new ConsumedRecord(log.partition(), one)));
         position = batch.nextOffset();
-        origin = Origin.READ;
-      } catch (RequestFailedException e) {
-        if (origin == Origin.SOUGHT || e.code() != ErrorCode.OFFSET_OUT_OF_RANGE) {
-          throw e;
-        }
-        long start = await(log.startOffset());
-        if (origin == Origin.BEGINNING) {
-          position = Math.max(position, start);
-        } else if (position < start) {
-          throw e;
-        }
-        // Otherwise the position is ahead of the replica's high watermark, and a later poll retries
-        // the read.
+      }
+      isFailureOverdue |= failure != null;
+      arrived = null;
+      failure = null;
+    }
+
+    /**
+     * Keeps busy partitions from hiding a lasting failure. {@link LogConsumer#seek} promises that a
+     * wrong offset waits for them.
+     */
+    void throwIfOverdue() {
+      boolean isWrongSeek = origin == Origin.SOUGHT && isOutOfRange(failure);
+      if (isFailureOverdue && !isWrongSeek) {
+        throwIfFailed();
+      }
+    }
+
+    void throwIfFailed() {
+      LogException thrown = failure;
+      if (thrown != null) {
+        failure = null;
+        isFailureOverdue = false;
+        throw thrown;
       }
     }
   }

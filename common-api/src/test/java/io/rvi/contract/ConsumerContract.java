@@ -294,7 +294,7 @@ abstract class ConsumerContract extends ContractPart {
   }
 
   /** Runs a poll on its own thread, because the common pool may be busy. */
-  private static void run(Runnable poll) {
+  static void run(Runnable poll) {
     Thread thread = new Thread(poll, "contract-poll");
     thread.setDaemon(true);
     thread.start();

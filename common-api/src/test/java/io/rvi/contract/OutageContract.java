@@ -1,11 +1,15 @@
 package io.rvi.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rvi.api.Appended;
 import io.rvi.api.Consistency;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.LogClient;
+import io.rvi.api.LogConsumer;
+import io.rvi.api.LogConsumer.ConsumedRecord;
 import io.rvi.api.LogException;
 import io.rvi.api.NodeId;
 import io.rvi.api.NotCommittedException;
@@ -14,6 +18,7 @@ import io.rvi.api.RequestFailedException;
 import io.rvi.api.TopicDescription;
 import io.rvi.api.UnknownOutcomeException;
 import io.rvi.spi.Capability;
+import io.rvi.spi.Feature;
 import io.rvi.spi.NodeStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("outages")
 abstract class OutageContract extends FaultPart {
   private static final Map<String, String> HASTY = Map.of("request.deadline", "2s");
+
+  /** A deadline that outlasts {@link Outcomes#PATIENCE}. */
+  private static final Map<String, String> TIRELESS = Map.of("request.deadline", "5min");
 
   /**
    * The time within which an operation of a {@code HASTY} client must end: its short deadline plus
@@ -203,6 +211,62 @@ abstract class OutageContract extends FaultPart {
     // then
     assertThat(Outcomes.result(append).offset()).isOne();
     assertThat(Outcomes.readTexts(log, 2)).containsExactly("before", "during");
+  }
+
+  @Test
+  void shouldConsumeTheOtherPartitionsWhileOneIsDeadAndReportTheDeadOne() throws Exception {
+    // given
+    assumeTrue(has(Feature.PLACEMENT), "every node holds every partition");
+    ContractCluster cluster = cluster(3);
+    LogClient client = cluster.connect("client", PATIENT);
+    Outcomes.result(client.createTopic(TOPIC, 3, 1));
+    List<TopicDescription.Partition> partitions =
+        Outcomes.result(client.describe(TOPIC)).partitions();
+    List<NodeId> doomed = partitions.get(0).replicas();
+    int healthy =
+        partitions.stream()
+            .filter(partition -> !partition.replicas().equals(doomed))
+            .findFirst()
+            .orElseThrow()
+            .partition();
+    ReplicatedLog log = client.open(TOPIC, healthy);
+    try (LogConsumer tireless = cluster.connect("tireless", TIRELESS).consumer(TOPIC);
+        LogConsumer hasty = cluster.connect("hasty", HASTY).consumer(TOPIC)) {
+      assertThat(tireless.poll(Duration.ZERO)).isEmpty();
+      Await.until("a poll within a short deadline", () -> !failsToPoll(hasty));
+
+      // when
+      cluster.kill(doomed.get(0));
+
+      // then records arrive, although no read of the dead partition ends during this test
+      for (long offset = 0; offset < 10; offset++) {
+        CompletableFuture<List<ConsumedRecord>> poll =
+            CompletableFuture.supplyAsync(
+                () -> tireless.poll(Outcomes.PATIENCE), ConsumerContract::run);
+        Outcomes.append(log, "r" + offset);
+        assertThat(Outcomes.result(poll))
+            .extracting(ConsumedRecord::partition, one -> one.record().offset())
+            .containsExactly(tuple(healthy, offset));
+      }
+
+      // and a poll fails, although each one has a record to return
+      Await.until(
+          "the failure of the dead partition",
+          () -> {
+            Outcomes.append(log, "more");
+            return failsToPoll(hasty);
+          });
+    }
+  }
+
+  private static boolean failsToPoll(LogConsumer consumer) {
+    try {
+      var unused = consumer.poll(Duration.ZERO);
+      return false;
+    } catch (RequestFailedException e) {
+      checkNobodyAnswered(CompletableFuture.failedFuture(e));
+      return true;
+    }
   }
 
   @Test
