@@ -111,7 +111,13 @@ public final class FencedServer {
                   FencedAcknowledgements.check(
                       replica,
                       request.getLeaderTerm(),
-                      own.tail().withResumeIndex(log, request, ifTermIsStored(replica, reply))));
+                      own.tail().withResumeIndex(log, request, ifTermIsStored(replica, reply))))
+          .thenApply(
+              reply ->
+                  checks
+                      .lackOfRoom(replica)
+                      .map(why -> FullFollowers.withLackOfRoom(reply, why))
+                      .orElse(reply));
     } catch (IOException | IllegalStateException e) { // IllegalStateException: the log is not open.
       return CompletableFuture.failedFuture(e);
     }

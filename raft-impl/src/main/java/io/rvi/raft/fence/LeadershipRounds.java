@@ -162,7 +162,7 @@ final class LeadershipRounds {
     return answer;
   }
 
-  private static boolean isMajority(RaftServer.Division division, Set<RaftPeerId> confirmed) {
+  static boolean isMajority(RaftServer.Division division, Set<RaftPeerId> confirmed) {
     RaftConfiguration voters = division.getRaftConf();
     return isMajority(voters.getCurrentPeers(), division.getId(), confirmed)
         && (voters.getPreviousPeers().isEmpty()

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -33,6 +34,14 @@ public interface ReplicaChecks {
    */
   default void admit(RaftServer.Division replica, AppendEntriesRequestProto request)
       throws IOException {}
+
+  /** Why a replica should be sent no more records, with the remedy; empty if it has room. */
+  default Optional<String> lackOfRoom(RaftServer.Division replica) {
+    return Optional.empty();
+  }
+
+  /** Called with all groups that this node leads and {@link FullFollowers} stop, on each change. */
+  default void stoppedByFullFollowers(Set<RaftGroupId> groups) {}
 
   /**
    * Answers a query that needs no open replica. Returns empty if a state machine has to answer the

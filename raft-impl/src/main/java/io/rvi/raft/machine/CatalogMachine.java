@@ -110,10 +110,7 @@ public final class CatalogMachine extends BaseStateMachine {
             Message.valueOf(status(RaftGroupId.valueOf(asked.group())).encode()));
       }
       if (query instanceof Query.Leading asked) {
-        RaftGroupId group = RaftGroupId.valueOf(asked.group());
-        boolean leads = new GroupView(getServer().join(), group).leads();
-        return CompletableFuture.completedFuture(
-            leads ? Message.valueOf(status(group).encode()) : Message.EMPTY);
+        return CompletableFuture.completedFuture(leading(RaftGroupId.valueOf(asked.group())));
       }
       // A replica that cannot take over leadership gives an empty answer, so that the leader does
       // not choose it as a caught-up successor.
@@ -133,6 +130,20 @@ public final class CatalogMachine extends BaseStateMachine {
   @Override
   public void notifyLogFailed(Throwable cause, LogEntryProto failedEntry) {
     host.logFailed(getGroupId(), cause);
+  }
+
+  /**
+   * Answers {@link Query.Leading}. A leader that full followers keep from becoming ready answers
+   * too, because clients must find it to learn why their appends fail.
+   */
+  private Message leading(RaftGroupId group) throws IOException {
+    GroupView view = new GroupView(getServer().join(), group);
+    if (view.leads()) {
+      return Message.valueOf(status(group).encode());
+    }
+    return host.isStoppedByFullFollowers(group) && view.hasLedForLong()
+        ? Message.valueOf(status(group).asLeading().encode())
+        : Message.EMPTY;
   }
 
   private ReplicaStatus status(RaftGroupId group) throws IOException {

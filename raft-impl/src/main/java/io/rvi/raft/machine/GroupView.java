@@ -52,6 +52,17 @@ final class GroupView {
   }
 
   /**
+   * Whether the replica has led for longer than an election timeout. A leader that has a majority
+   * commits its first entry sooner.
+   */
+  boolean hasLedForLong() throws IOException {
+    RaftServer.Division division = server.getDivision(group);
+    return division.getInfo().isLeader()
+        && division.getInfo().getRoleInfoProto().getRoleElapsedTimeMs()
+            > division.properties().maxRpcTimeoutMs();
+  }
+
+  /**
    * Runs a query after confirming that the replica was still the leader after this call began. By
    * then the replica has applied every write that was acknowledged before the call. That is because
    * a leader applies the entries of its own term before it acknowledges them, and applies older

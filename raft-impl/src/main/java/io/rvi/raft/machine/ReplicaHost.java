@@ -53,6 +53,11 @@ public interface ReplicaHost {
     return Optional.empty();
   }
 
+  /** Whether this node leads a group, and refuses its records because followers have no room. */
+  default boolean isStoppedByFullFollowers(RaftGroupId group) {
+    return false;
+  }
+
   /** Whether this node's replica of a group is fit to take over its leadership. */
   default boolean mayTakeOver(RaftGroupId group) {
     return true;

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -50,6 +51,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
 
   /** Closes a replica for good, and puts the cause into the node's status. */
   private final BiConsumer<RaftGroupId, String> abandon;
+
+  private volatile Set<RaftGroupId> stoppedByFullFollowers = Set.of();
 
   /**
    * The node's components that depend on the Ratis server. They are supplied later, because the
@@ -186,6 +189,27 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   @Override
   public Optional<String> appendRefusal() {
     return parts.get().heap().refusalAsLeader();
+  }
+
+  /**
+   * Reports a leader's limit, which is below the one at which {@link #admit} refuses. The entries
+   * that the leader logs until it hears of it can then still be committed.
+   */
+  @Override
+  public Optional<String> lackOfRoom(RaftServer.Division replica) {
+    return replica.getStateMachine() instanceof PartitionMachine
+        ? appendRefusal()
+        : Optional.empty();
+  }
+
+  @Override
+  public void stoppedByFullFollowers(Set<RaftGroupId> stopped) {
+    stoppedByFullFollowers = stopped;
+  }
+
+  @Override
+  public boolean isStoppedByFullFollowers(RaftGroupId group) {
+    return stoppedByFullFollowers.contains(group);
   }
 
   /**

@@ -41,10 +41,9 @@ public final class LogHeap {
   private static final long RESERVED_BYTES = 16 << 20;
 
   /**
-   * The ratio of a follower's limit to a leader's limit. If a follower and its leader have the same
-   * heap and segments, the follower must accept every entry that the leader has logged. Otherwise
-   * reads could stop, because a new leader serves none until it has committed the entries in its
-   * log.
+   * The ratio of a follower's limit to a leader's limit. A follower tells its leader when it
+   * reaches the lower one, and the margin takes the entries that the leader has logged by then.
+   * Otherwise their appends would have an unknown outcome.
    */
   private static final double FOLLOWER_MARGIN = 1.1;
 
@@ -125,7 +124,7 @@ public final class LogHeap {
 
   /**
    * Returns why the node refuses records from a leader, or empty if it accepts them. A follower
-   * needs this check because the leader may have a larger heap, fewer replicas or smaller segments.
+   * needs this check because its leader goes on for as long as a majority has room.
    */
   public Optional<String> refusalAsFollower() {
     return refusalFrom((long) (bytesMax * FOLLOWER_MARGIN));

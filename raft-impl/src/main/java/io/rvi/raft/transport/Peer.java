@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -132,6 +133,11 @@ final class Peer implements Connection.Listener {
   /** Registers an appender, which then receives every timer tick until it stops. */
   void add(TcpAppender appender) {
     appenders.add(appender);
+  }
+
+  /** The appenders that were running at the last tick, or have started since. */
+  Stream<TcpAppender> appenders() {
+    return appenders.stream();
   }
 
   /** Silence is counted in ticks, so that a pause of this node is not held against the peer. */

@@ -3,6 +3,7 @@ package io.rvi.raft.transport;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rvi.raft.fence.FencedServer;
+import io.rvi.raft.fence.FullFollowers;
 import io.rvi.raft.fence.ReplicaChecks;
 import io.rvi.raft.link.ClientReplies;
 import io.rvi.raft.link.Frame;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
@@ -26,6 +28,9 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.SetConfigurationRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -52,7 +57,11 @@ final class RequestHandler {
    */
   private final Set<Unanswered> unanswered = ConcurrentHashMap.newKeySet();
 
-  private record Unanswered(RaftServer.Division replica, CompletableFuture<?> reply) {}
+  private record Unanswered(
+      RaftServer.Division replica, CompletableFuture<?> reply, long sinceNanos) {}
+
+  /** The error message of each leader on this node that {@link FullFollowers} stop. */
+  private volatile Map<RaftServer.Division, String> refusals = Map.of();
 
   private final Queue<Unwritten> unwritten = new ConcurrentLinkedQueue<>();
 
@@ -145,12 +154,44 @@ final class RequestHandler {
       RaftServer.Division replica, MessageLite request) {
     CompletableFuture<? extends MessageLite> reply =
         request instanceof RaftClientRequestProto write
-            ? submit(write)
+            ? write(replica, write)
             : fenced.append(replica, (AppendEntriesRequestProto) request);
-    Unanswered entry = new Unanswered(replica, reply);
+    Unanswered entry = new Unanswered(replica, reply, System.nanoTime());
     unanswered.add(entry);
     var unused = reply.whenComplete((answer, failure) -> unanswered.remove(entry));
     return reply;
+  }
+
+  /**
+   * Refuses records as a leader with a full heap does. The state machine cannot do that here: a new
+   * leader may never commit its first entry, and Ratis passes on no write until then.
+   */
+  private CompletableFuture<RaftClientReplyProto> write(
+      RaftServer.Division replica, RaftClientRequestProto request) {
+    String refusal = refusals.get(replica);
+    // An empty entry has no records. A restarted follower needs one to get its lost entries back.
+    if (refusal == null || request.getMessage().getContent().isEmpty()) {
+      return submit(request);
+    }
+    return completedFuture(
+        ClientReplies.toProto(
+            RaftClientReply.newBuilder()
+                .setRequest(ClientProtoUtils.toRaftClientRequest(request))
+                .setException(
+                    new StateMachineException(
+                        replica.getMemberId(), new ResourceUnavailableException(refusal)))
+                .build()));
+  }
+
+  /** Replaces the leaders that refuse writes, each with its error message. */
+  void refuseWrites(Map<RaftServer.Division, String> stopped) {
+    if (!stopped.equals(refusals)) {
+      refusals = stopped;
+      checks.stoppedByFullFollowers(
+          stopped.keySet().stream()
+              .map(leader -> leader.getMemberId().getGroupId())
+              .collect(Collectors.toSet()));
+    }
   }
 
   private CompletableFuture<RaftClientReplyProto> submit(RaftClientRequestProto request) {
@@ -187,7 +228,7 @@ final class RequestHandler {
 
   /**
    * Runs the actions that are due, forgets the replicas that have closed, and fails the requests
-   * that they left unanswered.
+   * that they left unanswered. Also fails the writes that are stuck in a stopped group.
    */
   void tick() {
     for (Iterator<Unwritten> waiting = unwritten.iterator(); waiting.hasNext(); ) {
@@ -198,10 +239,17 @@ final class RequestHandler {
       }
     }
     replicas.values().removeIf(replica -> !replica.getInfo().isAlive());
+    long nowNanos = System.nanoTime();
     for (Unanswered entry : unanswered) {
+      String refusal = refusals.get(entry.replica());
       if (!entry.replica().getInfo().isAlive()) {
         String name = entry.replica().getMemberId().toString();
         entry.reply().completeExceptionally(new IOException(name + " has closed"));
+      } else if (refusal != null
+          && FullFollowers.isOverdue(entry.replica(), nowNanos - entry.sinceNanos())) {
+        // The entry is in the log and may yet be committed, so a refusal would be a lie. After a
+        // failure, the client sends it again, and takes that refusal for an unknown outcome.
+        entry.reply().completeExceptionally(new IOException(refusal));
       }
     }
   }

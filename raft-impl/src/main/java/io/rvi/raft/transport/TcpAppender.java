@@ -1,6 +1,7 @@
 package io.rvi.raft.transport;
 
 import io.rvi.raft.fence.AppenderLifecycle;
+import io.rvi.raft.fence.FullFollowers;
 import io.rvi.raft.fence.LeadershipChecks;
 import io.rvi.raft.fence.ReplicaChecks;
 import io.rvi.raft.fence.SnapshotMessages;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -79,6 +81,10 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
   private long commitSent = RaftLog.INVALID_LOG_INDEX;
   private long followerCommit = RaftLog.INVALID_LOG_INDEX;
   private boolean sentSinceTick;
+  private Optional<String> lackOfRoom = Optional.empty();
+
+  /** Counted in ticks, so that a pause of this node is not held against the follower. */
+  private long silentNanos;
 
   TcpAppender(
       RaftServer.Division server,
@@ -188,7 +194,16 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
     }
   }
 
+  boolean hasFullFollower() {
+    return lackOfRoom.isPresent();
+  }
+
+  FullFollowers.Follower follower() {
+    return new FullFollowers.Follower(getServer(), getFollowerId(), lackOfRoom, silentNanos);
+  }
+
   void tick() {
+    silentNanos += times.tickNanos();
     FollowerInfo follower = getFollower();
     // Report the follower's commit index once per tick and not per reply. No append waits for this
     // report, and reporting per reply would double the cost of handling a reply.
@@ -432,6 +447,8 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
     FollowerInfo follower = getFollower();
     long now = System.nanoTime();
     follower.updateLastRpcResponseTime();
+    silentNanos = 0;
+    lackOfRoom = FullFollowers.lackOfRoom(reply);
     if (reply.getResult() == AppendResult.SUCCESS) {
       pipeline.accepted(sent, now);
       if (follower.updateMatchIndex(reply.getMatchIndex())) {

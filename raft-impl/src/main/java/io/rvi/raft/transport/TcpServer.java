@@ -1,6 +1,7 @@
 package io.rvi.raft.transport;
 
 import io.rvi.raft.fence.Candidacy;
+import io.rvi.raft.fence.FullFollowers;
 import io.rvi.raft.fence.ReplicaChecks;
 import io.rvi.raft.link.Frame;
 import io.rvi.raft.link.NetworkThread;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -105,6 +107,7 @@ public final class TcpServer implements RaftServerRpc {
     try {
       turns.forgetStopped();
       peers.values().forEach(peer -> peer.tick(tickNanos));
+      handler.refuseWrites(stoppedGroups());
       handler.tick();
       if (++ticks % TICKS_PER_CHECK == 0) {
         inbound.removeIf(requests -> !requests.check(TICKS_PER_CHECK * tickNanos));
@@ -113,6 +116,16 @@ public final class TcpServer implements RaftServerRpc {
         | OutOfMemoryError e) { // An uncaught exception would cancel all later ticks.
       LOG.warn("{}: can't send heartbeats", server.getId(), e);
     }
+  }
+
+  private Map<RaftServer.Division, String> stoppedGroups() {
+    return appenders().anyMatch(TcpAppender::hasFullFollower)
+        ? FullFollowers.stopped(appenders().map(TcpAppender::follower))
+        : Map.of();
+  }
+
+  private Stream<TcpAppender> appenders() {
+    return peers.values().stream().flatMap(Peer::appenders);
   }
 
   @Override

@@ -51,10 +51,10 @@ public sealed interface Query {
   }
 
   /**
-   * Asks whether the receiving node leads a group and is ready to serve. The reply is the {@link
-   * ReplicaStatus} if so, and is empty otherwise. Unlike {@link Status}, which counts all unapplied
-   * records, this query adds no work for a replica that is replaying its log. Address it to the
-   * catalog group.
+   * Asks whether the receiving node leads a group and is ready to serve, or to refuse appends
+   * because of full followers. The reply is the {@link ReplicaStatus} if so, and is empty
+   * otherwise. Unlike {@link Status}, which counts all unapplied records, this query adds no work
+   * for a replica that is replaying its log. Address it to the catalog group.
    */
   record Leading(UUID group) implements Query {
     @Override

@@ -11,7 +11,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  *
  * @param node the node that hosts the replica
  * @param term the replica's current term
- * @param leading whether it leads and is ready to serve
+ * @param leading whether it leads and is ready to serve. In the reply to {@link Query.Leading}, it
+ *     may be ready only to refuse appends.
  * @param highWatermark the offset after its last applied record, at most {@code logEnd}
  * @param logEnd the offset after its last record that is as durable as the flush setting requires.
  *     Unapplied batches count as stored, although they may turn out to be duplicates.
@@ -21,6 +22,11 @@ public record ReplicaStatus(
     NodeId node, long term, boolean leading, long highWatermark, long logEnd, Set<NodeId> voters) {
   public ReplicaStatus {
     voters = Set.copyOf(voters);
+  }
+
+  /** Returns a copy that claims to lead. */
+  public ReplicaStatus asLeading() {
+    return new ReplicaStatus(node, term, true, highWatermark, logEnd, voters);
   }
 
   /** Serializes the status. */

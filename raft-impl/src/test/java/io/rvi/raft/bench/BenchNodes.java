@@ -19,16 +19,18 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Runs nodes in separate processes on free ports. Closing them also deletes their data. */
-final class BenchNodes implements AutoCloseable {
+public final class BenchNodes implements AutoCloseable {
   private final Map<String, String> settings;
   private final List<String> flags;
   private final Path root;
   private final String ports;
   private final Map<Integer, Process> running = new TreeMap<>();
+  private final Map<Integer, String> heaps = new TreeMap<>();
 
   /**
    * Prepares the nodes without starting them.
@@ -37,21 +39,26 @@ final class BenchNodes implements AutoCloseable {
    * @param nodes the number of nodes
    * @param flags the JVM options of each node
    */
-  BenchNodes(Map<String, String> settings, int nodes, String... flags) throws IOException {
+  public BenchNodes(Map<String, String> settings, int nodes, String... flags) throws IOException {
     this.settings = settings;
     this.flags = List.of(flags);
     this.root = Files.createTempDirectory("raft-bench-");
     this.ports = String.join(",", freePorts(nodes));
   }
 
+  /** Sets the heap of a node, from its next start on. */
+  public void setHeap(int id, int heapMiB) {
+    heaps.put(id, "-Xmx" + heapMiB + "m");
+  }
+
   /** Starts a node and waits until it is ready. */
-  void start(int id) throws IOException {
+  public void start(int id) throws IOException {
     spawn(id);
     awaitReady(id);
   }
 
   /** Starts all nodes at once and waits until they are ready. */
-  void startAll() throws IOException {
+  public void startAll() throws IOException {
     int nodes = ports.split(",", -1).length;
     for (int id = 1; id <= nodes; id++) {
       spawn(id);
@@ -63,7 +70,7 @@ final class BenchNodes implements AutoCloseable {
 
   private void spawn(int id) throws IOException {
     Path dir = Files.createDirectories(root.resolve("n" + id));
-    running.put(id, launch(ports, dir.toString(), Integer.toString(id)));
+    running.put(id, launch(id, ports, dir.toString(), Integer.toString(id)));
   }
 
   private void awaitReady(int id) throws IOException {
@@ -79,7 +86,7 @@ final class BenchNodes implements AutoCloseable {
   }
 
   /** Kills a node and waits for its process to exit. */
-  void kill(int id) {
+  public void kill(int id) {
     Process node = running.remove(id);
     if (node != null) {
       node.destroyForcibly().onExit().join();
@@ -93,7 +100,8 @@ final class BenchNodes implements AutoCloseable {
     return Footprint.decode(expect(node, "footprint"));
   }
 
-  LogClient connect() throws StartException {
+  /** Creates a client, which the caller must close. */
+  public LogClient connect() throws StartException {
     List<Endpoint> nodes = Arrays.stream(ports.split(",", -1)).map(Endpoint::parse).toList();
     return new RaftBackend()
         .connect(
@@ -105,10 +113,11 @@ final class BenchNodes implements AutoCloseable {
   }
 
   /** Starts a {@link BenchProcess} in a new JVM. */
-  private Process launch(String... arguments) throws IOException {
+  private Process launch(int id, String... arguments) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags);
+    Optional.ofNullable(heaps.get(id)).ifPresent(command::add);
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add(BenchProcess.class.getName());
     command.addAll(List.of(arguments));
