@@ -218,13 +218,11 @@ public final class PollingConsumer implements LogConsumer {
     /** Whether a read that began in this poll has found no records. */
     private boolean isEmpty;
 
-    /** The failure of the last read, until a poll has thrown it or returned records instead. */
+    /** The failure of the last read, until it is thrown or deferred. */
     private @Nullable LogException failure;
 
-    /**
-     * Whether a poll has returned records instead of a failure, and no read has succeeded since.
-     */
-    private boolean isFailureOverdue;
+    /** Whether a failure was not thrown, and the partition has not answered a read since. */
+    private boolean hasDeferredFailure;
 
     Cursor(ReplicatedLog log) {
       this.log = log;
@@ -241,11 +239,13 @@ public final class PollingConsumer implements LogConsumer {
       }
     }
 
+    /** Defers a first failure from before this poll, because the partition may have recovered. */
     void beginPoll() {
       isReadOld = true;
       isEmpty = false;
-      if (!isFailureOverdue) {
-        failure = null; // An earlier poll threw another partition's failure. Read this one again.
+      settle();
+      if (!isFailureOverdue()) {
+        deferFailure();
       }
     }
 
@@ -288,8 +288,7 @@ public final class PollingConsumer implements LogConsumer {
     }
 
     private void succeeded(Batch batch) {
-      failure = null;
-      isFailureOverdue = false;
+      forgetFailures();
       if (!isReadMisplaced) {
         origin = Origin.READ;
         arrived = batch.records().isEmpty() ? null : batch;
@@ -306,6 +305,7 @@ public final class PollingConsumer implements LogConsumer {
         }
         // The position was either the beginning, or is ahead of this replica's high watermark.
         position = Math.max(position, startOffset);
+        forgetFailures();
         isEmpty |= !isReadOld;
       } catch (LogException e) {
         failure = e;
@@ -328,18 +328,31 @@ public final class PollingConsumer implements LogConsumer {
         batch.records().forEach(one -> into.add(new ConsumedRecord(log.partition(), one)));
         position = batch.nextOffset();
       }
-      isFailureOverdue |= failure != null;
       arrived = null;
+      deferFailure();
+    }
+
+    private void deferFailure() {
+      hasDeferredFailure |= failure != null;
+      failure = null;
+    }
+
+    private void forgetFailures() {
+      hasDeferredFailure = false;
       failure = null;
     }
 
     /**
-     * Keeps busy partitions from hiding a lasting failure. {@link LogConsumer#seek} promises that a
-     * wrong offset waits for them.
+     * Only one failure in a row is deferred, or other partitions could hide a lasting one. But
+     * {@link LogConsumer#seek} promises that a wrong offset waits for their records.
      */
-    void throwIfOverdue() {
+    private boolean isFailureOverdue() {
       boolean isWrongSeek = origin == Origin.SOUGHT && isOutOfRange(failure);
-      if (isFailureOverdue && !isWrongSeek) {
+      return failure != null && hasDeferredFailure && !isWrongSeek;
+    }
+
+    void throwIfOverdue() {
+      if (isFailureOverdue()) {
         throwIfFailed();
       }
     }
@@ -347,8 +360,7 @@ public final class PollingConsumer implements LogConsumer {
     void throwIfFailed() {
       LogException thrown = failure;
       if (thrown != null) {
-        failure = null;
-        isFailureOverdue = false;
+        forgetFailures();
         throw thrown;
       }
     }

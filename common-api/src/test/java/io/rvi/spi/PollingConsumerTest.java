@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,6 +135,38 @@ final class PollingConsumerTest {
       gate = CompletableFuture.completedFuture(null);
       pollFastRecord();
     }
+  }
+
+  @Test
+  void shouldReadAgainAfterAnOutageThatEndedBetweenPolls() {
+    pollFastRecord();
+    gate.completeExceptionally(dead);
+    append(SLOW, "recovered");
+    gate = new CompletableFuture<Void>().completeOnTimeout(null, 200, TimeUnit.MILLISECONDS);
+
+    assertThat(poll()).containsExactly("recovered");
+  }
+
+  @Test
+  void shouldReportASecondFailureThatEndedBetweenPolls() {
+    for (int failures = 0; failures < 2; failures++) {
+      gate = new CompletableFuture<>();
+      pollFastRecord();
+      gate.completeExceptionally(dead);
+    }
+
+    append(FAST, "kept");
+    assertThatThrownBy(this::poll).isSameAs(dead);
+    assertThat(poll()).containsExactly("kept");
+  }
+
+  @Test
+  void shouldNotHideAFailureBehindThatOfAnotherPartition() {
+    gate.completeExceptionally(dead);
+    consumer.seek(FAST, 1_000);
+
+    assertThatThrownBy(this::poll).isNotSameAs(dead);
+    assertThatThrownBy(this::poll).isSameAs(dead);
   }
 
   @Test
