@@ -48,7 +48,7 @@ final class FullFollowersTest {
   void shouldNameSmallerHeapsAlsoAfterARestartAndGoOnOnceOneIsLarger() throws Exception {
     try (BenchNodes nodes = start(LARGE_MIB, SMALL_MIB, SMALL_MIB);
         LogClient client = nodes.connect()) {
-      ReplicatedLog log = logLedByFirst(client);
+      ReplicatedLog log = logLedByFirst(client, "t");
       assertFull(appendUntilRefused(log, OVERFILL), "n[23]");
       assertThat(log.read(0, 1, Consistency.LINEARIZABLE).get().records()).hasSize(1);
 
@@ -66,7 +66,7 @@ final class FullFollowersTest {
   void shouldGoOnWithOneFullFollowerAndNameItOnceAMajorityNeedsIt() throws Exception {
     try (BenchNodes nodes = start(LARGE_MIB, LARGE_MIB, SMALL_MIB);
         LogClient client = nodes.connect()) {
-      ReplicatedLog log = logLedByFirst(client);
+      ReplicatedLog log = logLedByFirst(client, "t");
       assertThat(appendUntilRefused(log, OVERFILL)).isEmpty();
 
       // The leader logs these before it misses the other follower, and they fill the window.
@@ -87,12 +87,35 @@ final class FullFollowersTest {
     }
   }
 
+  @Test
+  void shouldGoOnOnceAReassignmentAvoidsFullFollowersOrGivesOneRoom() throws Exception {
+    try (BenchNodes nodes = start(LARGE_MIB, SMALL_MIB, SMALL_MIB);
+        LogClient client = nodes.connect()) {
+      for (int node = 2; node <= 3; node++) {
+        String ballast = "ballast" + node;
+        client.createTopic(ballast, 1, 1).get();
+        client.reassign(ballast, 0, List.of(new NodeId(node))).get();
+        assertFull(appendUntilRefused(client.open(ballast, 0), 100_000), "n" + node);
+      }
+      ReplicatedLog moved = logLedByFirst(client, "moved");
+      ReplicatedLog kept = logLedByFirst(client, "kept");
+      assertFull(appendUntilRefused(kept, OVERFILL), "n[23]");
+
+      client.reassign("moved", 0, List.of(FIRST)).get();
+      await("an append to the moved topic", () -> appendUntilRefused(moved, 1).isEmpty());
+      assertFull(appendUntilRefused(kept, 1), "n[23]");
+
+      client.reassign("ballast2", 0, List.of(FIRST)).get();
+      await("an append to the kept topic", () -> appendUntilRefused(kept, 1).isEmpty());
+    }
+  }
+
   /** A restart gives the first topic's replica smaller segments, whose entries count less. */
   @Test
   void shouldNameEqualHeapsThatFillBeforeThatOfARestartedLeader() throws Exception {
     try (BenchNodes nodes = start(48, 48, 48);
         LogClient client = nodes.connect()) {
-      ReplicatedLog log = logLedByFirst(client);
+      ReplicatedLog log = logLedByFirst(client, "t");
       client.createTopic("second", 1, 3).get();
       await(
           "all replicas of the second topic",
@@ -130,11 +153,11 @@ final class FullFollowersTest {
     nodes.start(id);
   }
 
-  private static ReplicatedLog logLedByFirst(LogClient client) throws Exception {
-    client.createTopic("t", 1, 3).get();
-    client.reassign("t", 0, List.of(FIRST, new NodeId(2), new NodeId(3))).get();
-    leadByFirst(client);
-    return client.open("t", 0);
+  private static ReplicatedLog logLedByFirst(LogClient client, String topic) throws Exception {
+    client.createTopic(topic, 1, 3).get();
+    client.reassign(topic, 0, List.of(FIRST, new NodeId(2), new NodeId(3))).get();
+    client.transferLeadership(topic, 0, FIRST).get();
+    return client.open(topic, 0);
   }
 
   private static void leadByFirst(LogClient client) throws Exception {
