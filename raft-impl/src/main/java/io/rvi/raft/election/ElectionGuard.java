@@ -364,7 +364,8 @@ public final class ElectionGuard {
         String obstacle =
             replica.get().getInfo().isLeader()
                 ? spec.id()
-                    + " has won, but a majority has yet to store its log; wait, or check their links and disks"
+                    + " has won, but a majority has yet to store its log;"
+                    + " wait, or check their links, disks and heaps"
                 : peerLogs(replica.get())
                     .explain(
                         standing(replica.get()).last(),
