@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Fills the heaps of followers before their leader's. Each node needs a JVM of its own for that.
  */
-@Tag("slow")
+@Tag("clusters")
 final class FullFollowersTest {
   private static final int IN_FLIGHT = 32;
   private static final NodeId FIRST = new NodeId(1);
