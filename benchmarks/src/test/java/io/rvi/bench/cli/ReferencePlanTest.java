@@ -243,6 +243,7 @@ final class ReferencePlanTest {
   @CsvSource({
     "flush=group, seed=1, 1",
     "'flush=none,group', seed=1, 5 (1 with fsync)",
+    "'flush=none,group', deployments=kafka/none, 5",
     "flush=group, inFlight=5, 5",
     "flush=group, kafka.inFlight=5, 5"
   })

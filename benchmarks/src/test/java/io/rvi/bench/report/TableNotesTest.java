@@ -153,7 +153,8 @@ final class TableNotesTest {
   @Test
   void shouldClaimNoRecordsBeyondTheDiskLossesThatWereSurvived() {
     assertThat(table("FailuresTolerated"))
-        .contains("found missing, but more disk losses than the table counts can lose some.");
+        .contains("found missing, but more disk losses than the table counts can lose some.")
+        .contains("Power losses were not tested, and can lose records without fsync.");
     assertThat(table("zones")).contains("No acknowledged record was found missing.");
   }
 

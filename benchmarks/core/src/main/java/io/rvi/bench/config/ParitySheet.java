@@ -75,11 +75,17 @@ public record ParitySheet(List<Row> rows) {
    * @throws ConfigException if a backend's settings contradict each other
    */
   public static ParitySheet of(RunConfig config, Collection<LogBackend> backends) {
+    return of(config, backends, FlushChoices.amongUsers(config, config.grid().points()));
+  }
+
+  /** Returns the sheet of a command that measures only some points of the configuration's grid. */
+  public static ParitySheet of(
+      RunConfig config, Collection<LogBackend> backends, Collection<Grid.Point> measured) {
     List<Statement> statements =
         BackendPath.addTo(backends).stream()
             .filter(backend -> config.grid().backends().contains(backend.name()))
             .filter(backend -> runs(config, new BackendSupport(backend)))
-            .map(backend -> Statement.of(config, backend))
+            .map(backend -> Statement.of(config, backend, measured))
             .toList();
     List<Row> rows = new ArrayList<>();
     for (ParityItem item : ParityItem.values()) {
@@ -171,19 +177,20 @@ public record ParitySheet(List<Row> rows) {
    */
   private record Statement(
       LogBackend backend, Map<ParityItem, String> items, Map<ParityItem, String> shared) {
-    static Statement of(RunConfig config, LogBackend backend) {
+    static Statement of(RunConfig config, LogBackend backend, Collection<Grid.Point> measured) {
       try {
         EffectiveSettings.derived(config, backend); // Throws if no node could start.
         return new Statement(
             backend,
-            stated(config, backend, config.settingsOf(backend.name())),
-            withoutOwnKeys(config, backend));
+            stated(config, backend, config.settingsOf(backend.name()), measured),
+            withoutOwnKeys(config, backend, measured));
       } catch (SettingException e) {
         throw new ConfigException(backend.name() + "." + e.key() + ": " + e.complaint());
       }
     }
 
-    private static Map<ParityItem, String> withoutOwnKeys(RunConfig config, LogBackend backend) {
+    private static Map<ParityItem, String> withoutOwnKeys(
+        RunConfig config, LogBackend backend, Collection<Grid.Point> measured) {
       Map<String, String> texts = new HashMap<>();
       config.assignments().stream()
           .filter(
@@ -194,7 +201,7 @@ public record ParitySheet(List<Row> rows) {
                       && given.origin().kind() != Origin.Kind.DEFAULT)
           .forEach(given -> texts.put(given.key(), given.text()));
       try {
-        return stated(config, backend, Settings.resolve(backend.settings(), texts));
+        return stated(config, backend, Settings.resolve(backend.settings(), texts), measured);
       } catch (SettingException onlyValidWithOwnKeys) {
         return Map.of();
       }
@@ -235,30 +242,37 @@ public record ParitySheet(List<Row> rows) {
    * lists all of its values.
    */
   private static Map<ParityItem, String> stated(
-      RunConfig config, LogBackend backend, Settings given) {
+      RunConfig config, LogBackend backend, Settings given, Collection<Grid.Point> measured) {
     Map<ParityItem, Set<String>> texts = new TreeMap<>();
     // Skip single-node clusters, which have no failure to detect, unless the run has no other
     // cluster size.
     List<Integer> all = EffectiveSettings.nodeCounts(config, backend);
     List<Integer> counts = all.stream().filter(nodes -> nodes > 1 || all.size() == 1).toList();
-    Map<Boolean, String> inFlightBySync = new HashMap<>();
+    Map<Boolean, Set<String>> inFlightBySync = new TreeMap<>();
     for (Flush flush : new BackendSupport(backend).among(config.grid().flushes())) {
       Settings settings = new BackendSupport(backend).withFlush(given, flush);
       for (int nodes : counts) {
         Map<ParityItem, String> items = backend.effective(settings, nodes);
         items.forEach(
             (item, text) -> texts.computeIfAbsent(item, any -> new LinkedHashSet<>()).add(text));
-        inFlightBySync.put(
-            flush != Flush.NONE, items.getOrDefault(ParityItem.IN_FLIGHT, NOT_STATED));
+        String inFlight = items.get(ParityItem.IN_FLIGHT);
+        if (inFlight != null
+            && measured.stream()
+                .anyMatch(one -> one.backend().equals(backend.name()) && one.flush() == flush)) {
+          inFlightBySync
+              .computeIfAbsent(flush != Flush.NONE, any -> new LinkedHashSet<>())
+              .add(inFlight);
+        }
       }
     }
     Map<ParityItem, String> joined = new TreeMap<>();
     texts.forEach((item, values) -> joined.put(item, String.join(" or ", values)));
     // Tables quote this limit beside latencies, so it must say which value belongs to which design.
-    if (Set.copyOf(inFlightBySync.values()).size() > 1) {
-      joined.put(
-          ParityItem.IN_FLIGHT,
-          inFlightBySync.get(false) + " (" + inFlightBySync.get(true) + " with fsync)");
+    List<String> limits =
+        inFlightBySync.values().stream().map(own -> String.join(" or ", own)).distinct().toList();
+    if (!limits.isEmpty()) {
+      String withFsync = limits.size() == 1 ? "" : " (" + limits.get(1) + " with fsync)";
+      joined.put(ParityItem.IN_FLIGHT, limits.get(0) + withFsync);
     }
     // Assume no compression if a backend does not report it, so that the backend still passes the
     // parity check.

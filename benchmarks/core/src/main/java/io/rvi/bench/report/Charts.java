@@ -66,11 +66,19 @@ record Charts(ReportData data, Readings run) {
             loads.size() == 1 ? loads.get(0) : "",
             topic.setup.inWords(setup),
             missedRates(readings),
-            withheld(all));
+            topic == ChartKind.DESIGNS ? "" : withheld(all));
+    // Whoever compares designs must see at once that one is missing.
+    String missing = topic == ChartKind.DESIGNS ? withheld(all) : "";
     return Optional.of(
         new Block.Answer(
             Summary.caveats(readings),
-            setup.chart(topic.file(), Sentence.of(topic.question), "", plot, "", conditions)));
+            setup.chart(
+                topic.file(),
+                Sentence.of(topic.question),
+                missing.isEmpty() ? "" : "Incomplete: " + missing,
+                plot,
+                "",
+                conditions)));
   }
 
   private int sizesMax(ChartKind topic) {

@@ -109,6 +109,10 @@ public final class Metrics {
     return Set.of("distance", "slow").contains(id.experiment());
   }
 
+  static boolean isOfPowerLoss(FigureId id) {
+    return id.experiment().equals("durability");
+  }
+
   static boolean isOfZones(FigureId id) {
     return id.experiment().equals("deployment");
   }

@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.render.Sentence;
 import java.util.ArrayList;
@@ -67,10 +68,20 @@ final class Warnings {
           tabled.stream().anyMatch(one -> one.metric().kind == Metric.Kind.DISK_LOSSES)
               ? ", but more disk losses than the table counts can lose some"
               : "";
-      sentences.add(Sentence.of("No acknowledged record was found missing" + limit + "."));
+      String power =
+          !limit.isEmpty() && leavesOutPowerLosses()
+              ? " Power losses were not tested, and can lose records without fsync."
+              : "";
+      sentences.add(Sentence.of("No acknowledged record was found missing" + limit + "." + power));
     }
     sentences.addAll(sentences(metric -> !metric.countsLostRecords));
     return sentences;
+  }
+
+  /** Whether the table could suggest that a design without fsync is as safe as one with it. */
+  private boolean leavesOutPowerLosses() {
+    return tabled.stream().anyMatch(one -> one.design().flush() == Flush.NONE)
+        && run.figures().all().stream().noneMatch(one -> Metrics.isOfPowerLoss(one.id()));
   }
 
   private List<Sentence> sentences(Predicate<Metric> wanted) {

@@ -5,6 +5,7 @@ import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.Deviation;
+import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
@@ -188,8 +189,13 @@ final class JmhSettings {
   /** If the {@code settings} parameter has several values, their texts are joined by "or". */
   private ParitySheet mergedParity() {
     Map<String, List<ParitySheet.Row>> byKey = new LinkedHashMap<>();
+    List<Grid.Point> measured =
+        combinations.stream()
+            .flatMap(one -> one.cells().stream())
+            .map(cell -> new Grid.Point(cell.backend(), cell.replicas(), cell.flush()))
+            .toList();
     configs.stream()
-        .flatMap(config -> ParitySheet.of(config, Lab.backends()).rows().stream())
+        .flatMap(config -> ParitySheet.of(config, Lab.backends(), measured).rows().stream())
         .forEach(row -> byKey.computeIfAbsent(row.key(), key -> new ArrayList<>()).add(row));
     return new ParitySheet(byKey.values().stream().map(JmhSettings::merge).toList());
   }
