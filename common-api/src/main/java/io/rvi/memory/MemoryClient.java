@@ -67,6 +67,12 @@ final class MemoryClient implements LogClient {
       request.fail(ErrorCode.CLOSED, closedMessage());
       return request.outcome();
     }
+    if (request.bytes() > pendingBytesMax) {
+      String limit = "pendingBytes=" + pendingBytesMax + "B; raise that limit or split the record";
+      request.fail(
+          ErrorCode.RECORD_TOO_LARGE, "a record of " + request.bytes() + " bytes exceeds " + limit);
+      return request.outcome();
+    }
     if (pendingBytes.addAndGet(request.bytes()) > pendingBytesMax) {
       pendingBytes.addAndGet(-request.bytes());
       request.fail(

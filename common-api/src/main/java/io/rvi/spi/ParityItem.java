@@ -42,7 +42,10 @@ public enum ParityItem {
   LEADER_PLACEMENT("leaderPlacement", false),
   /** How often leadership moves back to the preferred leaders. */
   LEADER_BALANCE(CommonSettings.LEADER_BALANCE),
-  /** The client's backoff between retries, which is built into each backend's client. */
+  /**
+   * The client's backoff between retries. The ISR and Raft backends share one client, but another
+   * product's client has its own.
+   */
   RETRY_PAUSE("retryPause", true),
   /** Which replicas an acknowledgement waits for. This is the difference being studied. */
   ACK_POINT("ackPoint", true),

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -146,6 +147,60 @@ abstract class ClientContract extends ContractPart {
                 .map(one -> (one.payload()[0] & 0xff) | (one.payload()[1] & 0xff) << 8))
         .containsExactlyElementsOf(committed);
     assertThat(Outcomes.append(log, "free again").offset()).isEqualTo(committed.size());
+  }
+
+  @Test
+  void shouldNotAdviseWaitingForARecordThatCanNeverFit() throws Exception {
+    // given
+    Map<String, String> given = new HashMap<>(PATIENT);
+    given.put("pendingBytes", "10KiB");
+    ReplicatedLog log = freshLog(shared().connect(freshName(), given));
+
+    // when
+    CompletableFuture<Appended> append = log.append(new byte[(10 << 10) + 1]);
+    Await.until("ended", append::isDone);
+
+    // then the record is either accepted alone or refused for good
+    if (append.isCompletedExceptionally()) {
+      LogException failure = Outcomes.failure(append);
+      assertThat(failure).isInstanceOf(NotCommittedException.class);
+      assertThat(failure.code()).isEqualTo(ErrorCode.RECORD_TOO_LARGE);
+      assertThat(failure).hasMessageContaining("pendingBytes");
+    }
+    assertThat(Outcomes.append(log, "next").offset())
+        .isEqualTo(append.isCompletedExceptionally() ? 0 : 1);
+  }
+
+  @Test
+  void shouldFailACallbackThatWaitsForAnAppend() throws Exception {
+    // given
+    assumeSharedClient();
+    ReplicatedLog log = freshLog(client());
+    Thread test = Thread.currentThread();
+    Supplier<CompletableFuture<?>> append = () -> log.append(new byte[1]);
+    Supplier<CompletableFuture<?>> read = () -> log.highWatermark(Consistency.COMMITTED);
+
+    for (Supplier<CompletableFuture<?>> first : List.of(append, read)) {
+      // when a callback waits, unless it was attached so late that this thread runs it
+      CompletableFuture<?> callback;
+      do {
+        callback =
+            first
+                .get()
+                .thenRun(
+                    () -> {
+                      if (!Thread.currentThread().equals(test)) {
+                        log.append(new byte[1]).thenApply(Appended::offset).join();
+                      }
+                    });
+      } while (callback.isDone() && !callback.isCompletedExceptionally());
+
+      // then
+      assertThat(callback)
+          .failsWithin(SECONDS)
+          .withThrowableThat()
+          .withCauseInstanceOf(IllegalStateException.class);
+    }
   }
 
   @Test

@@ -88,6 +88,13 @@ abstract class ContractPart {
     assumeTrue(isCapable(capability), () -> "the backend does not declare " + capability);
   }
 
+  /** Skips the test on backends that do not use the client of {@code io.rvi.client}. */
+  final void assumeSharedClient() {
+    assumeTrue(
+        List.of("isr", "raft").contains(clusters().backend().name()),
+        "the backend has its own client");
+  }
+
   /** Whether the backend has a feature, which it does unless it declares the feature missing. */
   final boolean has(Feature feature) {
     return !clusters().backend().missingFeatures().containsKey(feature);

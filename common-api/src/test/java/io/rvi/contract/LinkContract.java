@@ -8,6 +8,8 @@ import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.contract.hooks.LinkedCluster;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +17,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a slow, overloaded or interrupted link delays no more than it must. */
 @Tag("links")
@@ -26,6 +31,12 @@ abstract class LinkContract extends FaultPart {
 
   /** Keeps a leader whose links are slow from giving way to one whose links are not. */
   private static final Map<String, String> NO_FAILOVER = Map.of("failureDetection", "30s");
+
+  private static final Map<String, String> HASTY = Map.of("request.deadline", "2s");
+  private static final int DEFAULT_DETECTION_MS = 600;
+
+  /** The detection time that Kafka's default session and heartbeat give. */
+  private static final int KAFKA_DETECTION_MS = 8_563;
 
   /** A cluster with one record in its log, and the roles of its nodes. */
   private record Group(
@@ -58,31 +69,71 @@ abstract class LinkContract extends FaultPart {
     return new Group(cluster, client, leader, followers);
   }
 
-  @Test
-  void shouldLeaveNoMoreWorkAfterAnOverloadThanTheClientMayHavePending() throws Exception {
-    // given six times the load that the links can carry, whichever node leads
-    Group group = start(Map.of("failureDetection", "1200ms"));
+  @ParameterizedTest
+  @ValueSource(ints = {DEFAULT_DETECTION_MS, KAFKA_DETECTION_MS})
+  void shouldAcknowledgeMostOfAnOverloadAndLeaveLittleWorkBehind(int detectionMs) throws Exception {
+    Group group = start(Map.of("failureDetection", detectionMs + "ms"));
     LinkedCluster cluster = group.cluster();
-    int recordBytes = 256 * KIB;
-    int pendingRecords = 128;
+    SoftAssertions softly = new SoftAssertions();
+
+    ReplicatedLog far = cluster.connect("far", HASTY).open(TOPIC, 0);
+    cluster.nodes().forEach(to -> cluster.limit("far", to, 2 * MIB));
+    overload(group, far, "the client's link", softly);
+
     for (NodeId from : cluster.nodes()) {
       cluster.nodes().forEach(to -> cluster.limit(from, to, 2 * MIB));
     }
-    Map<String, String> hasty =
-        Map.of("request.deadline", "2s", "pendingBytes", pendingRecords * recordBytes + "B");
-    ReplicatedLog flooded = cluster.connect("flood", hasty).open(TOPIC, 0);
-    for (int i = 0; i < 4 * pendingRecords; i++) {
-      var unused = flooded.append(new byte[recordBytes]);
-      let(Duration.ofMillis(20));
-    }
+    overload(group, cluster.connect("near", HASTY).open(TOPIC, 0), "the nodes' links", softly);
 
-    // when
+    softly.assertAll();
+  }
+
+  /** Offers four times the load that a link can carry, for three deadlines. */
+  private static void overload(Group group, ReplicatedLog log, String link, SoftAssertions softly) {
+    Await.until("an append succeeds", () -> succeeds(log.append(new byte[1])));
+    long storedBefore = partition(group.client()).highWatermark();
+
+    List<CompletableFuture<Appended>> appends = offer(log, 200, 256 * KIB, Duration.ofMillis(30));
+    long acknowledged = appends.stream().filter(LinkContract::succeeds).count();
     long storedAtEnd = partition(group.client()).highWatermark();
-    Await.until("an append succeeds", () -> succeeds(flooded.append(new byte[1])));
+    Await.until("an append succeeds", () -> succeeds(log.append(new byte[1])));
+    long stored = partition(group.client()).highWatermark();
 
-    // then
-    assertThat(partition(group.client()).highWatermark() - storedAtEnd)
-        .isLessThan(pendingRecords + pendingRecords / 4);
+    softly
+        .assertThat(acknowledged)
+        .as("acknowledged in an overload of " + link)
+        .isGreaterThan((stored - storedBefore) / 2);
+    softly
+        .assertThat(stored - storedAtEnd)
+        .as("stored after an overload of " + link)
+        .isLessThanOrEqualTo(2 * Settings.defaults().get(CommonSettings.IN_FLIGHT));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {DEFAULT_DETECTION_MS, KAFKA_DETECTION_MS})
+  void shouldReplaceAClientsConnectionOnlyIfItIsDead(int detectionMs) throws Exception {
+    // given a deadline of two detection times, and a margin for a busy machine
+    Group group = start(Map.of("failureDetection", detectionMs + "ms"));
+    LinkedCluster cluster = group.cluster();
+    Map<String, String> given =
+        Map.of("linger", "1ms", "request.deadline", 2 * detectionMs + 2_000 + "ms");
+    ReplicatedLog log = cluster.connect("writer", given).open(TOPIC, 0);
+    Await.until("an append succeeds", () -> succeeds(log.append(new byte[1])));
+    long opened = cluster.connectionsOpened("writer", group.leader());
+    SoftAssertions softly = new SoftAssertions();
+
+    // when the connection is healthy, and then slow
+    offer(log, 4_000, 100, Duration.ofNanos(700_000)).forEach(Outcomes::result);
+    cluster.limit("writer", group.leader(), 700 * KIB);
+    Outcomes.result(log.append(new byte[MIB]));
+
+    // then it is kept
+    softly.assertThat(cluster.connectionsOpened("writer", group.leader())).isEqualTo(opened);
+
+    // and when it is dead, then it is replaced in time
+    cluster.loseConnections("writer");
+    softly.assertThat(log.append(new byte[1])).succeedsWithin(Outcomes.PATIENCE);
+    softly.assertAll();
   }
 
   @Test
@@ -193,6 +244,16 @@ abstract class LinkContract extends FaultPart {
         .limit(records)
         .toList()
         .forEach(Outcomes::result);
+  }
+
+  private static List<CompletableFuture<Appended>> offer(
+      ReplicatedLog log, int records, int recordBytes, Duration apart) {
+    List<CompletableFuture<Appended>> appends = new ArrayList<>();
+    for (int i = 0; i < records; i++) {
+      appends.add(log.append(new byte[recordBytes]));
+      let(apart);
+    }
+    return appends;
   }
 
   private static boolean succeeds(CompletableFuture<Appended> append) {

@@ -299,6 +299,25 @@ abstract class OutageContract extends FaultPart {
   }
 
   @Test
+  void shouldBoundTheNumberOfPendingRecordsHoweverSmallTheyAre() throws Exception {
+    // given
+    assumeSharedClient();
+    ContractCluster cluster = cluster(1);
+    ReplicatedLog log = clientWithTopic(cluster).open(TOPIC, 0);
+    cluster.nodes().forEach(cluster::kill);
+
+    // when
+    for (int i = 0; i < 1 << 20; i++) {
+      var unused = log.append(new byte[0]);
+    }
+    CompletableFuture<Appended> beyond = log.append(new byte[0]);
+
+    // then
+    assertThat(beyond).isCompletedExceptionally();
+    assertThat(Outcomes.failure(beyond).code()).isEqualTo(ErrorCode.OVERLOADED);
+  }
+
+  @Test
   void shouldCloseInSecondsWithAppendsInFlightToNobody() throws Exception {
     // given
     ContractCluster cluster = cluster(3);

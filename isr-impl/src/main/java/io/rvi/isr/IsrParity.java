@@ -1,6 +1,7 @@
 package io.rvi.isr;
 
 import io.rvi.api.Flush;
+import io.rvi.client.Pipeline;
 import io.rvi.isr.node.NodeSettings;
 import io.rvi.isr.protocol.TruncationStrategy;
 import io.rvi.spi.CommonSettings;
@@ -30,9 +31,8 @@ final class IsrParity {
       stated.put(ParityItem.UNAWAITED_FSYNC, "left to the system until a segment is full");
     }
     stated.put(ParityItem.FAILURE_DETECTION, detection(settings));
-    stated.put(ParityItem.RETRIES, "until request.deadline");
+    stated.putAll(Pipeline.parity());
     stated.put(ParityItem.LEADER_PLACEMENT, "the preferred leaders, spread evenly over nodes");
-    stated.put(ParityItem.RETRY_PAUSE, "2 ms, doubling up to 100 ms");
     stated.put(ParityItem.ACK_POINT, "every replica of the in-sync set");
     stated.put(ParityItem.TRANSPORT, "frames of its own over TCP, by Netty");
     stated.put(ParityItem.REPLICATION_WINDOW, window(settings));

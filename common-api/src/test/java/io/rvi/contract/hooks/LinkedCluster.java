@@ -29,6 +29,12 @@ public interface LinkedCluster extends ContractCluster {
   /** Makes the present connections between two nodes carry nothing again, not even a close. */
   void loseConnections(NodeId one, NodeId other);
 
+  /** Does the same to a client's present connections to all nodes. */
+  void loseConnections(String clientId);
+
+  /** How many connections a client has ever opened to a node. */
+  long connectionsOpened(String clientId, NodeId to);
+
   /** Ends a stall. */
   void repair(NodeId one, NodeId other);
 }

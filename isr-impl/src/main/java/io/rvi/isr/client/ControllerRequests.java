@@ -2,6 +2,7 @@ package io.rvi.isr.client;
 
 import io.netty.buffer.ByteBuf;
 import io.rvi.api.ErrorCode;
+import io.rvi.client.Operation;
 import io.rvi.isr.wire.Link;
 import io.rvi.isr.wire.Message;
 import io.rvi.isr.wire.ReplyHandler;
@@ -37,7 +38,7 @@ final class ControllerRequests {
     link.request(
         request,
         null,
-        Math.min(operation.leftNanos(), client.settings().patienceNanos()),
+        Math.min(operation.leftNanos(), client.patienceNanos()),
         new ReplyHandler() {
           @Override
           public void replied(Message reply, ByteBuf payload) {

@@ -1,26 +1,23 @@
 package io.rvi.isr.client;
 
 import io.netty.channel.EventLoop;
-import io.rvi.api.ErrorCode;
 import io.rvi.api.LogClient;
 import io.rvi.api.LogConsumer;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.api.RequestFailedException;
 import io.rvi.api.TopicDescription;
+import io.rvi.client.Appender;
+import io.rvi.client.ClientSettings;
+import io.rvi.client.Loop;
+import io.rvi.client.Operation;
+import io.rvi.client.Pipeline;
 import io.rvi.isr.wire.Transport;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.PollingConsumer;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -30,26 +27,18 @@ import java.util.function.Consumer;
 public final class IsrLogClient implements LogClient {
   private final ClientSettings settings;
   private final Transport transport;
-  private final EventLoop loop;
+  private final Pipeline pipeline;
   private final Nodes nodes;
   private final TopicRequests topicRequests;
   private final long producerId;
-  private final AtomicLong pendingBytes = new AtomicLong();
-  private final NodeWindows windows = new NodeWindows();
-  private final AtomicBoolean closing = new AtomicBoolean();
   private final Map<String, IsrLog> logs = new ConcurrentHashMap<>();
-
   private final Map<String, TopicView> topics = new ConcurrentHashMap<>();
 
-  /** The pending operations. Used only on the event loop. */
-  private final Set<Operation<?>> operations = new HashSet<>();
-
-  private final Set<Appender> appenders = ConcurrentHashMap.newKeySet();
-
   private IsrLogClient(ClientSpec spec, long producerId) {
-    this.settings = ClientSettings.of(spec);
+    this.settings = ClientSettings.of(spec.clientId(), spec.settings());
     this.transport = Transport.start("isr-client-" + spec.clientId(), 1, Transport.FRAME_BYTES_MAX);
-    this.loop = transport.eventLoop();
+    EventLoop loop = transport.eventLoop();
+    this.pipeline = new Pipeline(settings, Loop.of(loop, loop::inEventLoop));
     this.nodes = new Nodes(spec, settings, transport, loop);
     this.topicRequests = new TopicRequests(this, nodes);
     this.producerId = producerId;
@@ -74,71 +63,17 @@ public final class IsrLogClient implements LogClient {
     return Math.max(settings.recordBytesMax(), settings.batchBytes());
   }
 
-  /** Reserves payload bytes for a new append, and returns false if that would exceed the limit. */
-  boolean reserve(int bytes) {
-    if (pendingBytes.addAndGet(bytes) > settings.pendingBytesMax()) {
-      pendingBytes.addAndGet(-bytes);
-      return false;
-    }
-    return true;
-  }
-
-  void unreserve(int bytes) {
-    pendingBytes.addAndGet(-bytes);
-  }
-
   /**
-   * Passes an append to its appender. Returns false if the client is closed, in which case the
-   * caller must fail the append.
+   * How long to wait for the reply to a read or a controller request, as long as the node still
+   * answers pings.
    */
-  boolean hand(Appender appender, PendingAppend append) {
-    if (closing.get()) {
-      return false;
-    }
-    appender.append(append);
-    return true;
-  }
-
-  /**
-   * Returns a future that completes once the event loop has queued all earlier appends. Tests use
-   * it to control how appends are batched.
-   */
-  Future<?> taken() {
-    return loop.submit(() -> {});
+  long patienceNanos() {
+    return 2 * settings.detectionNanos();
   }
 
   /** Runs an operation on the event loop. */
   <T> CompletableFuture<T> operate(String what, Consumer<Operation<T>> attempt) {
-    Operation<T> operation =
-        new Operation<>(
-            what,
-            loop,
-            System.nanoTime() + settings.endNanos(),
-            attempt,
-            over -> operations.remove(over));
-    try {
-      loop.execute(() -> begin(operation));
-    } catch (RejectedExecutionException e) {
-      return CompletableFuture.failedFuture(closed());
-    }
-    return operation.outcome();
-  }
-
-  private void begin(Operation<?> operation) {
-    if (closing.get()) {
-      operation.fail(ErrorCode.CLOSED, closedMessage());
-      return;
-    }
-    operations.add(operation);
-    operation.start();
-  }
-
-  private String closedMessage() {
-    return "client " + settings.clientId() + " is closed";
-  }
-
-  private RequestFailedException closed() {
-    return new RequestFailedException(ErrorCode.CLOSED, closedMessage());
+    return pipeline.operate(what, attempt);
   }
 
   /**
@@ -178,9 +113,10 @@ public final class IsrLogClient implements LogClient {
   private IsrLog newLog(String topic, int partition) {
     TopicView view = topic(topic);
     Appender appender =
-        new Appender(partition, view, settings, loop, pendingBytes, windows, producerId);
-    appenders.add(appender);
-    return new IsrLog(this, topic, partition, appender, new PartitionReader(this, view, partition));
+        pipeline.appender(
+            topic + "-" + partition, new PartitionRoute(view, partition, producerId, settings));
+    view.watchLeader(partition, appender::leaderDeposed);
+    return new IsrLog(topic, partition, appender, new PartitionReader(this, view, partition));
   }
 
   @Override
@@ -190,18 +126,7 @@ public final class IsrLogClient implements LogClient {
 
   @Override
   public void close() {
-    if (!closing.compareAndSet(false, true)) {
-      return;
-    }
-    loop.execute(this::endEverything);
+    pipeline.close(() -> nodes.close(settings.closedMessage()));
     transport.close();
-  }
-
-  private void endEverything() {
-    appenders.forEach(Appender::close);
-    for (Operation<?> operation : List.copyOf(operations)) {
-      operation.fail(ErrorCode.CLOSED, closedMessage());
-    }
-    nodes.close(closedMessage());
   }
 }

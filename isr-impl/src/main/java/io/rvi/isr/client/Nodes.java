@@ -3,6 +3,7 @@ package io.rvi.isr.client;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.rvi.api.NodeId;
+import io.rvi.client.ClientSettings;
 import io.rvi.isr.wire.Connection;
 import io.rvi.isr.wire.Link;
 import io.rvi.isr.wire.LinkTarget;

@@ -6,6 +6,7 @@ import io.rvi.api.Consistency;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.LogRecord;
 import io.rvi.api.RequestFailedException;
+import io.rvi.client.Operation;
 import io.rvi.isr.batch.BatchException;
 import io.rvi.isr.batch.BatchReader;
 import io.rvi.isr.wire.ClientMessage.ReadReply;
@@ -129,22 +130,22 @@ final class PartitionReader {
   }
 
   private <T> void attempt(Operation<T> operation, ReadParameters parameters, Success success) {
-    Route route = topic.route(partition);
-    if (route == null) {
+    Leader leader = topic.leader(partition);
+    if (leader == null) {
       refreshAndRetry(operation, null);
       return;
     }
     ReadRequest request =
         new ReadRequest(
-            route.topicId(),
+            leader.topicId(),
             partition,
             parameters.fromOffset(),
             parameters.bytesMax(),
             parameters.consistency(),
             0);
-    long timeoutNanos = Math.min(operation.leftNanos(), client.settings().patienceNanos());
-    route
-        .leader()
+    long timeoutNanos = Math.min(operation.leftNanos(), client.patienceNanos());
+    leader
+        .link()
         .request(request, null, timeoutNanos, new Answer<>(operation, parameters, success));
   }
 
@@ -155,21 +156,9 @@ final class PartitionReader {
   private <T> void refreshAndRetry(Operation<T> operation, @Nullable String refusal) {
     topic.refresh(
         () -> {
-          String restoreError = topic.restoreError();
-          if (restoreError != null) {
-            operation.fail(ErrorCode.CLOSED, restoreError);
-          } else if (topic.certainlyUnknown()) {
-            operation.fail(
-                ErrorCode.UNKNOWN_TOPIC, "no topic " + topic.topic() + "; create it first");
-          } else if (topic.lacks(partition)) {
-            operation.fail(
-                ErrorCode.UNKNOWN_PARTITION,
-                "topic "
-                    + topic.topic()
-                    + " has "
-                    + topic.partitions().size()
-                    + " partitions; there is no partition "
-                    + partition);
+          RequestFailedException failure = topic.permanentFailure(partition);
+          if (failure != null) {
+            operation.fail(failure);
           } else {
             operation.again(
                 ErrorCode.NO_LEADER, refusal == null ? topic.whyNoLeader(partition) : refusal);

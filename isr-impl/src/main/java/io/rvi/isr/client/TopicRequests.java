@@ -3,7 +3,9 @@ package io.rvi.isr.client;
 import io.netty.buffer.ByteBuf;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.NodeId;
+import io.rvi.api.RequestFailedException;
 import io.rvi.api.TopicDescription;
+import io.rvi.client.Operation;
 import io.rvi.isr.wire.ClientMessage.CreateTopicRequest;
 import io.rvi.isr.wire.ClientMessage.DescribeReply;
 import io.rvi.isr.wire.ClientMessage.DescribeRequest;
@@ -222,31 +224,17 @@ final class TopicRequests {
 
   private void whenItExists(Operation<Void> operation, String topic, int partition, Runnable then) {
     TopicView view = client.topic(topic);
-    refresh(
-        operation,
-        view,
+    view.refresh(
         () -> {
-          if (view.certainlyUnknown()) {
-            operation.fail(ErrorCode.UNKNOWN_TOPIC, unknown(view));
-          } else if (view.lacks(partition)) {
-            operation.fail(
-                ErrorCode.UNKNOWN_PARTITION,
-                "topic "
-                    + topic
-                    + " has partitions 0 to "
-                    + (view.partitions().size() - 1)
-                    + ", not "
-                    + partition);
+          RequestFailedException failure = view.permanentFailure(partition);
+          if (failure != null) {
+            operation.fail(failure);
           } else if (view.topicId() == null) {
             operation.again(ErrorCode.NO_LEADER, view.lastFailure());
           } else {
             then.run();
           }
         });
-  }
-
-  private static String unknown(TopicView view) {
-    return "no topic " + view.topic() + "; create it first";
   }
 
   CompletableFuture<TopicDescription> describe(String name) {
@@ -261,7 +249,7 @@ final class TopicRequests {
   private void describe(Operation<TopicDescription> operation, TopicView view) {
     UUID topicId = view.topicId();
     if (view.certainlyUnknown()) {
-      operation.fail(ErrorCode.UNKNOWN_TOPIC, unknown(view));
+      operation.fail(ErrorCode.UNKNOWN_TOPIC, "no topic " + view.topic() + "; create it first");
     } else if (topicId == null || !view.fresh()) {
       operation.again(ErrorCode.NO_LEADER, view.lastFailure());
     } else {

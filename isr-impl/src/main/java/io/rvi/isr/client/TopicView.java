@@ -1,6 +1,8 @@
 package io.rvi.isr.client;
 
 import io.netty.buffer.ByteBuf;
+import io.rvi.api.ErrorCode;
+import io.rvi.api.RequestFailedException;
 import io.rvi.isr.wire.ClientMessage.MetadataReply;
 import io.rvi.isr.wire.ClientMessage.MetadataRequest;
 import io.rvi.isr.wire.Link;
@@ -96,11 +98,6 @@ final class TopicView {
     return fresh;
   }
 
-  /** Whether the topic is known and has no such partition. */
-  boolean lacks(int partition) {
-    return topicId != null && !partitions.containsKey(partition);
-  }
-
   /**
    * Whether the topic was never seen, and two full rounds of replies have reported it as unknown.
    */
@@ -108,15 +105,38 @@ final class TopicView {
     return topicId == null && unknownInRow >= 2 * nodes.size();
   }
 
-  /** The route to a partition's leader, or null if it is unknown or the cluster was restored. */
-  @Nullable Route route(int partition) {
+  /** Why no retry of a request to a partition can succeed, or null if one can. */
+  @Nullable RequestFailedException permanentFailure(int partition) {
+    String restoreError = restoreError();
+    if (restoreError != null) {
+      return new RequestFailedException(ErrorCode.CLOSED, restoreError);
+    }
+    if (certainlyUnknown()) {
+      return new RequestFailedException(
+          ErrorCode.UNKNOWN_TOPIC, "no topic " + topic + "; create it first");
+    }
+    if (topicId != null && !partitions.containsKey(partition)) {
+      return new RequestFailedException(
+          ErrorCode.UNKNOWN_PARTITION,
+          "topic "
+              + topic
+              + " has partitions 0 to "
+              + (partitions.size() - 1)
+              + ", not "
+              + partition);
+    }
+    return null;
+  }
+
+  /** A partition's leader, or null if it is unknown or the cluster was restored. */
+  @Nullable Leader leader(int partition) {
     if (restoreError() != null) {
       return null;
     }
     PartitionMetadata known = partitions.get(partition);
     UUID id = topicId;
     Link link = known == null ? null : nodes.link(known.leader());
-    return link == null || id == null ? null : new Route(id, link);
+    return link == null || id == null ? null : new Leader(id, link);
   }
 
   /**

@@ -1,9 +1,8 @@
 /**
- * The client of an ISR cluster. It finds leaders, batches appends, retries them without creating
- * duplicates, and reads records. Every operation completes or fails within its deadline.
+ * The client of an ISR cluster: the part of it that {@link io.rvi.client} leaves to a backend.
  *
- * <p>Read {@link io.rvi.isr.client.IsrLogClient} first. It passes appends to an {@code Appender}
- * and reads to a {@code PartitionReader}, both of which find the leader in a {@code TopicView}.
+ * <p>Read {@link io.rvi.isr.client.IsrLogClient} first. Appends take a {@code PartitionRoute} and
+ * reads go to a {@code PartitionReader}, both of which find the leader in a {@code TopicView}.
  */
 @NullMarked
 package io.rvi.isr.client;

@@ -105,94 +105,6 @@ class IsrLogClientTest {
   }
 
   @Test
-  void shouldPipelineOnlyFullBatchesWhileOtherPartitionsFillTheLeadersWindow() throws Exception {
-    // given a partition that has the maximum number of requests in flight to its leader
-    one.partitions(2);
-    two.partitions(2);
-    IsrLogClient client = patient("inFlight", "3", "batchBytes", "1KiB");
-    List<ScriptedNode.Produce> others = new ArrayList<>();
-    List<CompletableFuture<Appended>> appends = new ArrayList<>();
-    for (int i = 0; i < 3; i++) {
-      appends.add(append(client.open("t", 0), "a"));
-      others.add(one.next());
-    }
-
-    // when another partition appends one record at a time, then its first batch is sent at once
-    ReplicatedLog log = client.open("t", 1);
-    var unusedFirst = append(log, "b");
-    assertThat(one.next().header().recordCount()).isOne();
-
-    // and its second batch is sent only when it is full
-    for (int i = 0; i < 4; i++) {
-      var unused = log.append(new byte[256]);
-      client.taken().get();
-    }
-    assertThat(one.next().header().recordCount()).isEqualTo(4);
-
-    // and small batches are pipelined again once the leader is below the in-flight limit
-    others.get(0).commit(0);
-    assertThat(offset(appends.get(0))).isZero();
-    var unusedLast = append(log, "c");
-    assertThat(one.next().header().recordCount()).isOne();
-  }
-
-  @Test
-  void shouldSendAnIdleAppendAtOnceAndGatherWhatComesMeanwhile() throws Exception {
-    // given
-    IsrLogClient client = patient("inFlight", "1", "linger", "5s");
-    ReplicatedLog log = client.open("t", 0);
-
-    // when
-    CompletableFuture<Appended> first = append(log, "a");
-    ScriptedNode.Produce alone = one.next();
-    List<CompletableFuture<Appended>> others = new ArrayList<>();
-    for (int i = 0; i < 10; i++) {
-      others.add(append(log, "b" + i));
-    }
-    client.taken().get();
-    alone.commit(0);
-    ScriptedNode.Produce gathered = one.next();
-    gathered.commit(1);
-
-    // then
-    assertThat(alone.header().recordCount()).isOne();
-    assertThat(gathered.header().recordCount()).isEqualTo(10);
-    assertThat(offset(first)).isZero();
-    for (int i = 0; i < 10; i++) {
-      assertThat(offset(others.get(i))).isEqualTo(1 + i);
-    }
-  }
-
-  @Test
-  void shouldKeepABatchWithinItsBytes() throws Exception {
-    // given
-    IsrLogClient client = patient("inFlight", "1", "batchBytes", "1000B", "linger", "5s");
-    ReplicatedLog log = client.open("t", 0);
-    var small = append(log, "a");
-    ScriptedNode.Produce first = one.next();
-
-    // when
-    for (int i = 0; i < 4; i++) {
-      var unused = log.append(new byte[400]);
-    }
-    var large = log.append(new byte[5_000]);
-    client.taken().get();
-    first.commit(0);
-
-    // then
-    List<Integer> counts = new ArrayList<>();
-    for (long next = 1; next < 6; ) {
-      ScriptedNode.Produce produce = one.next();
-      counts.add(produce.header().recordCount());
-      produce.commit(next);
-      next += produce.header().recordCount();
-    }
-    assertThat(counts).containsExactly(2, 2, 1);
-    assertThat(offset(small)).isZero();
-    assertThat(offset(large)).isEqualTo(5);
-  }
-
-  @Test
   void shouldRetryWithTheSameBytesWhenTheConnectionBroke() throws Exception {
     // given
     ReplicatedLog log = log();
@@ -327,12 +239,13 @@ class IsrLogClientTest {
   @Test
   void shouldBeginANewEpochOfTheProducerAfterABatchWasGivenUp() throws Exception {
     // given
-    ReplicatedLog log = log("request.deadline", "4s", "failureDetection", "10s");
+    ReplicatedLog log = log("request.deadline", "4s", "failureDetection", "10s", "inFlight", "1");
     CompletableFuture<Appended> given = append(log, "a");
-    one.next();
+    ScriptedNode.Produce expired = one.next();
     assertThat(failure(given)).isInstanceOf(UnknownOutcomeException.class);
 
     // when
+    expired.refuse(WireError.LEADER_CHANGED);
     CompletableFuture<Appended> next = append(log, "b");
     ScriptedNode.Produce produce = one.next();
     produce.commit(1);

@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A fake node that speaks the real wire protocol and responds as the test directs. */
@@ -44,7 +43,6 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
   private final LinkedBlockingQueue<Produce> produces = new LinkedBlockingQueue<>();
   private volatile int leader;
   private volatile long epoch = 1;
-  private volatile int partitions = 1;
   private volatile boolean topicKnown = true;
   private volatile @Nullable WireError refusal;
   private volatile Duration refusalDelay = Duration.ZERO;
@@ -122,10 +120,6 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
     serving = value;
   }
 
-  void partitions(int count) {
-    partitions = count;
-  }
-
   void forgetTopic() {
     topicKnown = false;
   }
@@ -179,11 +173,9 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
 
   private void answerMetadata(Connection connection, int correlation) {
     if (topicKnown) {
-      List<PartitionMetadata> all =
-          IntStream.range(0, partitions)
-              .mapToObj(i -> new PartitionMetadata(i, leader, epoch, List.of(1, 2), List.of(1, 2)))
-              .toList();
-      connection.reply(correlation, new MetadataReply(TOPIC_ID, all));
+      PartitionMetadata only =
+          new PartitionMetadata(0, leader, epoch, List.of(1, 2), List.of(1, 2));
+      connection.reply(correlation, new MetadataReply(TOPIC_ID, List.of(only)));
     } else {
       connection.refuse(correlation, WireError.UNKNOWN_TOPIC, 0, "scripted");
     }

@@ -26,16 +26,8 @@ record AttemptFailure(String what, boolean silent, boolean handsOver) {
         reply != null && reply.getLeaderSteppingDownException() != null);
   }
 
-  static AttemptFailure outOfSequence() {
-    return new AttemptFailure("last attempt: a batch overtook the one before it", false, false);
-  }
-
-  static AttemptFailure superseded(Leader newer) {
-    return new AttemptFailure("last attempt: " + newer.node() + " is now the leader", false, false);
-  }
-
   /** Unwraps {@link CompletionException} and {@link ExecutionException}. */
-  static @Nullable Throwable root(@Nullable Throwable failure) {
+  private static @Nullable Throwable root(@Nullable Throwable failure) {
     Throwable root = failure;
     while ((root instanceof CompletionException || root instanceof ExecutionException)
         && root.getCause() != null) {

@@ -4,6 +4,7 @@ import io.rvi.api.ErrorCode;
 import io.rvi.api.NodeId;
 import io.rvi.api.RequestFailedException;
 import io.rvi.api.TopicDescription;
+import io.rvi.client.Loop;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReplicaStatus;
 import io.rvi.raft.wire.Topic;
@@ -31,12 +32,12 @@ final class Describer {
 
   private final RaftGroupId catalog;
   private final Links links;
-  private final Clock clock;
+  private final Loop loop;
 
-  Describer(RaftGroupId catalog, Links links, Clock clock) {
+  Describer(RaftGroupId catalog, Links links, Loop loop) {
     this.catalog = catalog;
     this.links = links;
-    this.clock = clock;
+    this.loop = loop;
   }
 
   /**
@@ -58,11 +59,11 @@ final class Describer {
                       topic.name(), parts.stream().map(CompletableFuture::join).toList());
               boolean silent =
                   heard.partitions().stream().anyMatch(part -> part.replicaStates().isEmpty());
-              if (!silent || clock.now() - deadline >= 0) {
+              if (!silent || loop.now() - deadline >= 0) {
                 return silent ? silence(topic) : CompletableFuture.completedFuture(heard);
               }
               CompletableFuture<Void> rested = new CompletableFuture<>();
-              clock.after(PAUSE, () -> rested.complete(null));
+              loop.after(PAUSE.toNanos(), () -> rested.complete(null));
               return rested.thenCompose(done -> describe(topic, group, deadline));
             });
   }
@@ -92,7 +93,7 @@ final class Describer {
     Futures.onEnd(
         links.shared(node).ask(catalog, new Query.Status(group.getUuid()).encode()),
         (reply, failure) -> answer.complete(heard(reply)));
-    clock.after(ANSWER_MAX, () -> answer.complete(Optional.empty()));
+    loop.after(ANSWER_MAX.toNanos(), () -> answer.complete(Optional.empty()));
     return answer;
   }
 

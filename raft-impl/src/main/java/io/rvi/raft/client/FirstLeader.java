@@ -1,6 +1,7 @@
 package io.rvi.raft.client;
 
 import io.rvi.api.NodeId;
+import io.rvi.client.Loop;
 import io.rvi.raft.wire.Query;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +25,7 @@ final class FirstLeader {
   private final NodeId preferred;
   private final long spreadUntilNanos;
   private final Links links;
-  private final Clock clock;
+  private final Loop loop;
   private @Nullable Long giveUpNanos;
 
   /**
@@ -32,12 +33,12 @@ final class FirstLeader {
    * accepts any leader, because a transfer costs a second election that might miss the deadline.
    */
   FirstLeader(
-      LeaderTracker leaders, NodeId preferred, long spreadUntilNanos, Links links, Clock clock) {
+      LeaderTracker leaders, NodeId preferred, long spreadUntilNanos, Links links, Loop loop) {
     this.leaders = leaders;
     this.preferred = preferred;
     this.spreadUntilNanos = spreadUntilNanos;
     this.links = links;
-    this.clock = clock;
+    this.loop = loop;
   }
 
   /**
@@ -49,7 +50,7 @@ final class FirstLeader {
   }
 
   private CompletableFuture<Void> settle(Leader leader, long deadline) {
-    long now = clock.now();
+    long now = loop.now();
     long patienceNanos = Math.min(PATIENCE.toNanos(), spreadUntilNanos - now);
     long endNanos = giveUpNanos == null ? now + patienceNanos : giveUpNanos;
     giveUpNanos = endNanos;
@@ -61,7 +62,7 @@ final class FirstLeader {
         links.shared(leader.node()).read(leaders.group(), new Query.HandOver(preferred).encode()),
         (reply, failure) -> {
           leaders.lost(leader, false);
-          clock.after(PAUSE, () -> paused.complete(null));
+          loop.after(PAUSE.toNanos(), () -> paused.complete(null));
         });
     return paused.thenCompose(done -> settle(deadline));
   }

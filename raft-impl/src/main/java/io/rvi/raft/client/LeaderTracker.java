@@ -3,6 +3,7 @@ package io.rvi.raft.client;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.NodeId;
 import io.rvi.api.RequestFailedException;
+import io.rvi.client.Loop;
 import io.rvi.raft.link.Turns;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReplicaStatus;
@@ -57,29 +58,25 @@ final class LeaderTracker {
   private final RaftGroupId group;
   private final List<NodeId> replicas;
   private final Links links;
-  private final Clock clock;
+  private final Loop loop;
   private final Turns turns;
   private final Consumer<Consumer<RequestFailedException>> groupCheck;
-  private final Mailbox mailbox = new Mailbox();
 
-  private volatile @Nullable Leader known;
+  private @Nullable Leader known;
 
   /**
    * Why the group has no leader. Null unless the search has outlasted a normal election, and
    * cleared once a leader is found.
    */
-  private volatile @Nullable String obstacle;
+  private @Nullable String obstacle;
 
-  // The remaining fields are accessed only by tasks in the mailbox, which runs one at a time.
   private final Explanations explanations = new Explanations();
   private @Nullable Leader doubted;
   private @Nullable CompletableFuture<Leader> search;
   private long searchUntil;
   private int round;
 
-  /**
-   * The earliest time at which {@link #lookForNewer(Duration, Runnable)} may send its next query.
-   */
+  /** The earliest time at which {@link #lookForNewer(long, Runnable)} may send its next query. */
   private long nextQueryAt;
 
   /**
@@ -118,17 +115,17 @@ final class LeaderTracker {
       RaftGroupId group,
       List<NodeId> replicas,
       Links links,
-      Clock clock,
+      Loop loop,
       Turns turns,
       Consumer<Consumer<RequestFailedException>> groupCheck) {
     this.catalog = catalog;
     this.group = group;
     this.replicas = List.copyOf(replicas);
     this.links = links;
-    this.clock = clock;
+    this.loop = loop;
     this.turns = turns;
     this.groupCheck = groupCheck;
-    this.nextQueryAt = clock.now();
+    this.nextQueryAt = loop.now();
   }
 
   RaftGroupId group() {
@@ -148,9 +145,17 @@ final class LeaderTracker {
     if (leader != null) {
       return CompletableFuture.completedFuture(leader);
     }
-    CompletableFuture<Leader> answer = new CompletableFuture<>();
-    mailbox.execute(() -> join(answer, deadline));
-    return answer;
+    CompletableFuture<Leader> running = search;
+    if (running == null) {
+      running = new CompletableFuture<>();
+      search = running;
+      searchUntil = deadline;
+      round = 0;
+      askAll(running);
+    } else if (deadline - searchUntil > 0) {
+      searchUntil = deadline;
+    }
+    return running;
   }
 
   /**
@@ -159,16 +164,13 @@ final class LeaderTracker {
    * @param silent whether the request timed out, as opposed to being rejected
    */
   void lost(Leader leader, boolean silent) {
-    mailbox.execute(
-        () -> {
-          if (silent) {
-            doubted = leader;
-          }
-          Leader now = known;
-          if (now != null && now.isSameAs(leader)) {
-            known = null;
-          }
-        });
+    if (silent) {
+      doubted = leader;
+    }
+    Leader now = known;
+    if (now != null && now.isSameAs(leader)) {
+      known = null;
+    }
   }
 
   /**
@@ -177,22 +179,19 @@ final class LeaderTracker {
    * @param found runs if a newer leader is found
    */
   void lookForNewer(Runnable found) {
-    mailbox.execute(
-        () -> {
-          boolean first = newerLeaderCallbacks.isEmpty();
-          newerLeaderCallbacks.add(found);
-          if (first) {
-            inTurn(this::askForNewer);
-          }
-        });
+    boolean first = newerLeaderCallbacks.isEmpty();
+    newerLeaderCallbacks.add(found);
+    if (first) {
+      inTurn(this::askForNewer);
+    }
   }
 
   private void inTurn(Runnable query) {
-    Duration wait = turns.take(clock.now());
+    Duration wait = turns.take(loop.now());
     if (wait.isZero()) {
       query.run();
     } else {
-      clock.after(wait, () -> mailbox.execute(query));
+      loop.after(wait.toNanos(), query);
     }
   }
 
@@ -202,34 +201,29 @@ final class LeaderTracker {
     for (NodeId node : replicas) {
       Futures.onEnd(
           links.shared(node).ask(catalog, new Query.Leading(group.getUuid()).encode()),
-          (reply, failure) ->
-              mailbox.execute(
-                  () -> {
-                    if (heard(reply)) {
-                      waiting.forEach(Runnable::run);
-                    }
-                  }));
+          (reply, failure) -> {
+            if (heard(reply)) {
+              waiting.forEach(Runnable::run);
+            }
+          });
     }
   }
 
   /**
    * Like {@link #lookForNewer(Runnable)}, but rate-limited for use by many concurrent operations.
    *
-   * @param apart the minimum time between queries; a call that comes sooner does nothing
+   * @param apartNanos the minimum time between queries; a call that comes sooner does nothing
    */
-  void lookForNewer(Duration apart, Runnable found) {
-    mailbox.execute(
-        () -> {
-          if (clock.now() - nextQueryAt >= 0) {
-            nextQueryAt = clock.now() + apart.toNanos();
-            lookForNewer(found);
-          }
-        });
+  void lookForNewer(long apartNanos, Runnable found) {
+    if (loop.now() - nextQueryAt >= 0) {
+      nextQueryAt = loop.now() + apartNanos;
+      lookForNewer(found);
+    }
   }
 
-  /** The cached leader, if any. */
-  @Nullable Leader known() {
-    return known;
+  /** Whether the cached leader is of a later term than the given one. */
+  boolean knowsSuccessorOf(Leader leader) {
+    return known != null && known.term() > leader.term();
   }
 
   /**
@@ -249,11 +243,11 @@ final class LeaderTracker {
   /** Asks the nodes why there is no leader. */
   private void queryNodes() {
     obstacle = obstacle().orElseGet(this::silence);
-    groupCheck.accept(gone -> mailbox.execute(() -> failSearch(gone)));
+    groupCheck.accept(this::failSearch);
     for (NodeId node : replicas) {
       Futures.onEnd(
           links.shared(node).ask(catalog, new Query.Obstacle(group.getUuid()).encode()),
-          (reply, failure) -> mailbox.execute(() -> explained(node, reply)));
+          (reply, failure) -> explained(node, reply));
     }
   }
 
@@ -267,30 +261,11 @@ final class LeaderTracker {
     }
   }
 
-  private void join(CompletableFuture<Leader> answer, long deadline) {
-    Leader leader = known;
-    if (leader != null) {
-      answer.complete(leader);
-      return;
-    }
-    CompletableFuture<Leader> running = search;
-    if (running == null) {
-      running = new CompletableFuture<>();
-      search = running;
-      searchUntil = deadline;
-      round = 0;
-      askAll(running);
-    } else if (deadline - searchUntil > 0) {
-      searchUntil = deadline;
-    }
-    Futures.forward(running, answer);
-  }
-
   private void askAll(CompletableFuture<Leader> running) {
     if (search != running) {
       return;
     }
-    if (clock.now() - searchUntil >= 0) {
+    if (loop.now() - searchUntil >= 0) {
       failSearch(
           new RequestFailedException(ErrorCode.NO_LEADER, obstacle().orElseGet(this::silence)));
       return;
@@ -303,20 +278,17 @@ final class LeaderTracker {
       if (asked.add(node)) {
         Futures.onEnd(
             links.shared(node).ask(catalog, new Query.Leading(group.getUuid()).encode()),
-            (reply, failure) ->
-                mailbox.execute(
-                    () -> {
-                      asked.remove(node);
-                      heard(reply);
-                    }));
+            (reply, failure) -> {
+              asked.remove(node);
+              heard(reply);
+            });
       }
     }
-    Duration pause = ROUND_MIN.multipliedBy(Math.min(round, 10));
-    clock.after(
+    long pauseNanos =
         round > ROUNDS_BEFORE_LATE
-            ? ROUND_LATE
-            : pause.compareTo(ROUND_MAX) > 0 ? ROUND_MAX : pause,
-        () -> mailbox.execute(() -> askAgain(running)));
+            ? ROUND_LATE.toNanos()
+            : Math.min(ROUND_MAX.toNanos(), round * ROUND_MIN.toNanos());
+    loop.after(pauseNanos, () -> askAgain(running));
   }
 
   /**
@@ -334,15 +306,13 @@ final class LeaderTracker {
         links
             .shared(node)
             .read(group, new Query.Linearizable(new Query.Status(group.getUuid())).encode()),
-        (reply, failure) ->
-            mailbox.execute(
-                () -> {
-                  confirming.remove(node);
-                  status(reply)
-                      .filter(confirmed -> confirmed.term() < seen)
-                      .map(old -> node + " leads in term " + old.term() + " after term " + seen)
-                      .ifPresent(evidence -> failSearch(Rollback.provenBy(evidence)));
-                }));
+        (reply, failure) -> {
+          confirming.remove(node);
+          status(reply)
+              .filter(confirmed -> confirmed.term() < seen)
+              .map(old -> node + " leads in term " + old.term() + " after term " + seen)
+              .ifPresent(evidence -> failSearch(Rollback.provenBy(evidence)));
+        });
   }
 
   private void failSearch(RequestFailedException failure) {

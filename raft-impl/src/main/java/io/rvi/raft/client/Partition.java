@@ -6,6 +6,8 @@ import io.rvi.api.Consistency;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.RequestFailedException;
+import io.rvi.client.Appender;
+import io.rvi.client.Pipeline;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReadReply;
 import io.rvi.raft.wire.ReplicaStatus;
@@ -25,19 +27,22 @@ final class Partition implements ReplicatedLog {
 
   private final String topic;
   private final int number;
-  private final PartitionAppender appender;
+  private final Appender appender;
   private final Topics topics;
   private final GroupCalls calls;
+  private final Pipeline pipeline;
 
   /** The largest high watermark that this client has seen. It never decreases. */
   private final AtomicLong seen = new AtomicLong();
 
-  Partition(String topic, int number, PartitionAppender appender, Topics topics, GroupCalls calls) {
+  Partition(String topic, int number, Topics topics, Links links, Pipeline pipeline) {
     this.topic = topic;
     this.number = number;
-    this.appender = appender;
     this.topics = topics;
-    this.calls = calls;
+    this.calls = new GroupCalls(links, pipeline);
+    this.pipeline = pipeline;
+    this.appender =
+        pipeline.appender(name(), new PartitionRoute(topic, number, topics, links, pipeline));
   }
 
   @Override
@@ -95,10 +100,6 @@ final class Partition implements ReplicatedLog {
         status -> seen.get());
   }
 
-  void close() {
-    appender.close();
-  }
-
   /**
    * Sends a query to the leader, and retries until the reply is neither empty nor stale. A reply is
    * stale if its high watermark is below the one that this client had seen when the read began. A
@@ -112,7 +113,7 @@ final class Partition implements ReplicatedLog {
       Function<ByteString, R> parse,
       ToLongFunction<R> highWatermark,
       Function<R, T> result) {
-    long deadline = calls.deadline();
+    long deadline = pipeline.deadline();
     // Read the known high watermark once, not on each retry. Otherwise concurrent reads could keep
     // raising it and make every reply look stale.
     long seenBefore = seen.get();
@@ -134,18 +135,21 @@ final class Partition implements ReplicatedLog {
           }
           return null;
         };
-    GroupCalls.Attempt attempt =
-        (link, to) ->
-            link.read(
-                to.group(), (linearizable.get() ? new Query.Linearizable(query) : query).encode());
-    return calls.bounded(
+    GroupCalls.Call<T> call =
+        new GroupCalls.Call<>(
+            (link, group) ->
+                link.read(
+                    group, (linearizable.get() ? new Query.Linearizable(query) : query).encode()),
+            accept);
+    return pipeline.operate(
         what,
         deadline,
         () -> topics.obstacle(topic, number),
-        () ->
-            topics
-                .leaders(topic, number, deadline)
-                .thenCompose(leaders -> calls.untilAnswered(leaders, deadline, attempt, accept)));
+        operation ->
+            GroupCalls.then(
+                operation,
+                topics.leaders(topic, number, deadline),
+                leaders -> calls.attempt(operation, leaders, deadline, call)));
   }
 
   private Batch batch(long fromOffset, ReadReply reply) {

@@ -3,6 +3,7 @@ package io.rvi.raft.client;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.NodeId;
 import io.rvi.api.RequestFailedException;
+import io.rvi.client.Loop;
 import io.rvi.raft.wire.ChangeRow;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReplicaStatus;
@@ -27,13 +28,13 @@ final class PartitionMoves {
   private final List<NodeId> nodes;
   private final Topics topics;
   private final Links links;
-  private final Clock clock;
+  private final Loop loop;
 
-  PartitionMoves(List<NodeId> nodes, Topics topics, Links links, Clock clock) {
+  PartitionMoves(List<NodeId> nodes, Topics topics, Links links, Loop loop) {
     this.nodes = nodes;
     this.topics = topics;
     this.links = links;
-    this.clock = clock;
+    this.loop = loop;
   }
 
   /**
@@ -184,13 +185,13 @@ final class PartitionMoves {
 
   private CompletableFuture<Void> later(
       String open, long deadline, Supplier<CompletableFuture<Void>> next) {
-    if (clock.now() - deadline >= -PAUSE.toNanos()) {
+    if (loop.now() - deadline >= -PAUSE.toNanos()) {
       return CompletableFuture.failedFuture(
           new RequestFailedException(
               ErrorCode.DEADLINE_EXCEEDED, open + "; it may still be carried out"));
     }
     CompletableFuture<Void> rested = new CompletableFuture<>();
-    clock.after(PAUSE, () -> rested.complete(null));
+    loop.after(PAUSE.toNanos(), () -> rested.complete(null));
     return rested.thenCompose(done -> next.get());
   }
 }

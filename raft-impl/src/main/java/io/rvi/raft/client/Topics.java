@@ -3,6 +3,7 @@ package io.rvi.raft.client;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.NodeId;
 import io.rvi.api.RequestFailedException;
+import io.rvi.client.Loop;
 import io.rvi.raft.link.Turns;
 import io.rvi.raft.wire.ChangeRow;
 import io.rvi.raft.wire.CreateTopic;
@@ -11,11 +12,11 @@ import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -52,21 +53,21 @@ final class Topics {
   private final Turns queries;
   private final List<NodeId> nodes;
   private final Links links;
-  private final Clock clock;
+  private final Loop loop;
   private final GroupCalls calls;
   private final LeaderTracker catalog;
-  private final Map<String, Topic> known = new ConcurrentHashMap<>();
-  private final Map<RaftGroupId, LeaderTracker> trackers = new ConcurrentHashMap<>();
+  private final Map<String, Topic> known = new HashMap<>();
+  private final Map<RaftGroupId, LeaderTracker> trackers = new HashMap<>();
 
-  Topics(String cluster, List<NodeId> nodes, Links links, Clock clock, GroupCalls calls) {
+  Topics(String cluster, List<NodeId> nodes, Links links, Loop loop, GroupCalls calls) {
     this.cluster = cluster;
     this.nodes = nodes;
     this.links = links;
-    this.clock = clock;
+    this.loop = loop;
     this.calls = calls;
-    this.queries = new Turns(QUERY_SPACING, QUERY_BURST, clock.now());
+    this.queries = new Turns(QUERY_SPACING, QUERY_BURST, loop.now());
     RaftGroupId group = Names.catalog(cluster);
-    this.catalog = new LeaderTracker(group, group, nodes, links, clock, queries, onGone -> {});
+    this.catalog = new LeaderTracker(group, group, nodes, links, loop, queries, onGone -> {});
   }
 
   /**
@@ -86,13 +87,7 @@ final class Topics {
           links.shared(node).ask(catalog.group(), new Query.Lookup(name).encode()),
           (reply, failure) -> heard(reply).ifPresent(answer::complete));
     }
-    Futures.forward(
-        calls.untilAnswered(
-            catalog,
-            deadline,
-            (link, leaders) -> link.read(leaders.group(), lookup(name)),
-            content -> parse(name, content)),
-        answer);
+    Futures.forward(latest(name, deadline), answer);
     return answer.whenComplete(
         (found, failure) -> {
           if (failure == null) {
@@ -108,12 +103,11 @@ final class Topics {
 
   /** Fetches a topic with a linearizable read of the catalog. */
   CompletableFuture<Topic> latest(String name, long deadline) {
+    GroupCalls.Call<Topic> call =
+        new GroupCalls.Call<>(
+            (link, group) -> link.read(group, lookup(name)), content -> parse(name, content));
     return calls
-        .untilAnswered(
-            catalog,
-            deadline,
-            (link, leaders) -> link.read(leaders.group(), lookup(name)),
-            content -> parse(name, content))
+        .untilAnswered("lookup of topic " + name, catalog, deadline, call)
         .thenApply(this::cache);
   }
 
@@ -122,11 +116,11 @@ final class Topics {
     return find(name, deadline)
         .thenCompose(
             found -> {
-              CompletableFuture<Topic> answer = latest(name, clock.now() + CATALOG_WAIT.toNanos());
+              CompletableFuture<Topic> answer = latest(name, loop.now() + CATALOG_WAIT.toNanos());
               CompletableFuture<Topic> either = new CompletableFuture<>();
               Futures.onEnd(
                   answer, (fresh, failure) -> either.complete(fresh == null ? found : fresh));
-              clock.after(CATALOG_WAIT, () -> either.complete(found));
+              loop.after(CATALOG_WAIT.toNanos(), () -> either.complete(found));
               return either;
             });
   }
@@ -136,12 +130,12 @@ final class Topics {
    * be retried.
    */
   CompletableFuture<Topic> change(ChangeRow command, long deadline) {
+    GroupCalls.Call<Topic> call =
+        new GroupCalls.Call<>(
+            (link, group) -> link.write(group, command.encode()),
+            content -> parse(command.topic(), content));
     return calls
-        .untilAnswered(
-            catalog,
-            deadline,
-            (link, leaders) -> link.write(leaders.group(), command.encode()),
-            content -> parse(command.topic(), content))
+        .untilAnswered("change of topic " + command.topic(), catalog, deadline, call)
         .thenApply(this::cache);
   }
 
@@ -200,13 +194,13 @@ final class Topics {
     // Move leaders to the preferred nodes only in the first half of the remaining time. That half
     // includes the time that the catalog takes to commit the topic, because a slow commit means
     // that leadership transfers will be slow too.
-    long halfway = deadline - (deadline - clock.now()) / 2;
+    long halfway = deadline - (deadline - loop.now()) / 2;
+    GroupCalls.Call<Topic> call =
+        new GroupCalls.Call<>(
+            (link, group) -> link.write(group, command.encode()),
+            content -> created(command, content.isEmpty() ? null : Topic.parse(content)));
     return calls
-        .untilAnswered(
-            catalog,
-            deadline,
-            (link, leaders) -> link.write(leaders.group(), command.encode()),
-            content -> created(command, content.isEmpty() ? null : Topic.parse(content)))
+        .untilAnswered("creation of topic " + command.name(), catalog, deadline, call)
         .thenCompose(topic -> awaitLeaders(topic, halfway, deadline));
   }
 
@@ -262,7 +256,7 @@ final class Topics {
     for (int partition = 0; partition < topic.partitions(); partition++) {
       NodeId preferred = topic.assignment().get(partition).get(0);
       FirstLeader first =
-          new FirstLeader(tracker(topic, partition), preferred, halfway, links, clock);
+          new FirstLeader(tracker(topic, partition), preferred, halfway, links, loop);
       led.add(
           partition < SETTLING_MAX
               ? first.settle(deadline)
@@ -281,7 +275,7 @@ final class Topics {
                 group,
                 nodes,
                 links,
-                clock,
+                loop,
                 queries,
                 onGone -> checkExists(topic.name(), onGone)));
   }

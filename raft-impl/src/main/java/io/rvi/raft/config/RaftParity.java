@@ -1,6 +1,7 @@
 package io.rvi.raft.config;
 
 import io.rvi.api.Flush;
+import io.rvi.client.Pipeline;
 import io.rvi.raft.ratis.RatisInternals;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
@@ -48,14 +49,13 @@ public final class RaftParity {
               : "left to the system until a segment is full");
     }
     stated.put(ParityItem.FAILURE_DETECTION, detection(settings, nodes));
-    stated.put(ParityItem.RETRIES, "until request.deadline");
+    stated.putAll(Pipeline.parity());
     stated.put(ParityItem.LEADER_PLACEMENT, "the preferred leaders, spread evenly over nodes");
-    stated.put(
-        ParityItem.RETRY_PAUSE,
-        "none, then 5 ms more each time up to 100 ms, and at most 100 repeated leader queries a second over all partitions;"
-            + " an attempt ends after "
-            + RatisProperties.attemptTimeout(settings).toMillis()
-            + " ms");
+    if (settings.isSet(RaftSettings.CLIENT_REQUEST_TIMEOUT)) {
+      long attemptMs = RatisProperties.attemptTimeout(settings).toMillis();
+      stated.merge(
+          ParityItem.RETRY_PAUSE, "; an attempt ends after " + attemptMs + " ms", String::concat);
+    }
     stated.put(ParityItem.ACK_POINT, "a majority of the replicas, the leader among them");
     stated.put(ParityItem.TRANSPORT, "frames of its own over TCP, by Netty");
     stated.put(
@@ -89,8 +89,8 @@ public final class RaftParity {
   private static String implementation(Settings settings) {
     return "Ratis "
         + RatisInternals.VERSION
-        + ", modified by rvi, on framed TCP: its own client with batching, retries and"
-        + " deduplication, which lets more than 24 partitions take turns at an overloaded node;"
+        + ", modified by rvi, on framed TCP: the client that it shares with isr, with batching,"
+        + " retries and deduplication;"
         + " its own TCP transport and appender in place of gRPC, which handle routine appends"
         + " on the network thread and tell followers of commits in batches; above 24"
         + " replicas per node, longer election timeouts after pauses"

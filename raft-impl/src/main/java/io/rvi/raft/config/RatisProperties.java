@@ -1,6 +1,7 @@
 package io.rvi.raft.config;
 
 import io.rvi.api.Flush;
+import io.rvi.client.ClientSettings;
 import io.rvi.common.RetentionLimits;
 import io.rvi.raft.link.Frame;
 import io.rvi.raft.transport.TcpTransport;
@@ -18,9 +19,6 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 
 /** Translates settings into the Ratis configuration of a server or a client. */
 public final class RatisProperties {
-  /** The maximum number of records in a batch, which bounds the overhead of empty records. */
-  public static final int BATCH_RECORDS_MAX = 16_384;
-
   /**
    * The longest duration that is passed to Ratis. Ratis holds election timeouts as milliseconds in
    * an {@code int}, and an overflow would kill the thread that starts elections.
@@ -120,6 +118,16 @@ public final class RatisProperties {
     return derived.compareTo(Duration.ofSeconds(2)) < 0 ? Duration.ofSeconds(2) : derived;
   }
 
+  /**
+   * Returns how long a client keeps a connection on which it waits and nothing arrives. A timeout
+   * that the user has set for attempts applies to that too.
+   */
+  public static Duration silenceMax(Settings settings) {
+    return settings.isSet(RaftSettings.CLIENT_REQUEST_TIMEOUT)
+        ? attemptTimeout(settings)
+        : settings.get(CommonSettings.FAILURE_DETECTION);
+  }
+
   private static RaftProperties common(Settings settings) {
     RaftProperties properties = new RaftProperties();
     int entry = largestEntry(settings);
@@ -160,7 +168,7 @@ public final class RatisProperties {
             settings.get(CommonSettings.BATCH_BYTES));
     return payload
         + AppendRequest.HEADER_BYTES
-        + BATCH_RECORDS_MAX * AppendRequest.RECORD_OVERHEAD_BYTES
+        + ClientSettings.BATCH_RECORDS_MAX * AppendRequest.RECORD_OVERHEAD_BYTES
         + ENVELOPE_BYTES;
   }
 

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
@@ -51,6 +52,8 @@ public final class Connection {
 
   /** How many times its timeout a request may take while the connection makes progress. */
   private static final int TIMEOUTS_MAX = 16;
+
+  private static final int CHECKS_PER_SILENCE = 4;
 
   /** Receives either the reply to a request or its failure. Must not block. */
   public interface Callback {
@@ -95,6 +98,15 @@ public final class Connection {
   /** Whether a request has timed out since bytes last arrived. */
   private boolean timedOut;
 
+  /** The interval between checks for silence, or 0 if the connection may be silent. */
+  private long checkNanos;
+
+  private boolean checkPlanned;
+  private long receivedAtCheck;
+
+  /** Silence is counted in checks, so that a pause of this process counts as only one. */
+  private int silentChecks;
+
   private boolean dialled;
   private @Nullable Channel channel;
   private boolean connected;
@@ -107,6 +119,15 @@ public final class Connection {
     this.endpoint = endpoint;
     this.bodyBytesMax = bodyBytesMax;
     this.listener = listener;
+  }
+
+  /**
+   * Makes the connection end once nothing has arrived for this long while a request is pending, or
+   * up to a quarter later. A slow link or node is not silent, because a node reports its progress
+   * and answers the ping that is sent halfway. Call this method before the first request.
+   */
+  void endWhenSilentFor(Duration silenceMax) {
+    checkNanos = silenceMax.toNanos() / CHECKS_PER_SILENCE;
   }
 
   /**
@@ -193,6 +214,7 @@ public final class Connection {
     pending.put(id, new Call(kind, callback, System.nanoTime(), limit));
     unsentBytes += request.getSerializedSize();
     unsent.add(new Frame(kind, id, request));
+    planSilenceCheck();
     if (connected && !flushQueued) {
       flushQueued = network.submit(this::flush);
     } else if (!dialled) {
@@ -204,6 +226,27 @@ public final class Connection {
         end(new IOException("no thread to look up " + endpoint, e));
       }
     }
+  }
+
+  private void planSilenceCheck() {
+    if (checkNanos > 0 && !checkPlanned && !pending.isEmpty()) {
+      checkPlanned = true;
+      var unused = network.loop().schedule(this::checkSilence, checkNanos, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void checkSilence() {
+    boolean isSilent = connected && !pending.isEmpty() && receivedBytes() == receivedAtCheck;
+    receivedAtCheck = receivedBytes();
+    silentChecks = isSilent ? silentChecks + 1 : 0;
+    if (silentChecks > CHECKS_PER_SILENCE) {
+      long silentMs = TimeUnit.NANOSECONDS.toMillis(CHECKS_PER_SILENCE * checkNanos);
+      end(new TimeoutIOException(endpoint + " was silent for " + silentMs + " ms"));
+    } else if (silentChecks == CHECKS_PER_SILENCE / 2) {
+      start(Frame.Kind.PING, Empty.getDefaultInstance(), null, (reply, failure) -> {});
+    }
+    checkPlanned = false;
+    planSilenceCheck();
   }
 
   private Future<?> checkAfter(Duration wait, long id, Duration timeout) {

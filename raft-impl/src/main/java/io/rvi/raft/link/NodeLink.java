@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupListReply;
@@ -24,6 +23,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.thirdparty.com.google.common.util.concurrent.MoreExecutors;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
@@ -57,22 +57,32 @@ public final class NodeLink {
   }
 
   /**
-   * Creates a link to a node. It connects when the first request is sent.
+   * Creates a link to a node. It connects when the first request is sent. Requests complete on a
+   * thread pool, so their callbacks may block.
    *
    * @param properties the Ratis configuration of a client
    */
   public static NodeLink to(NodeId node, Endpoint endpoint, RaftProperties properties) {
-    return to(node, endpoint, properties, NetworkThread.shared());
+    NetworkThread network = NetworkThread.shared();
+    Executor pool = MoreExecutors.newSequentialExecutor(network.blocking());
+    return new NodeLink(Names.peer(node), new TcpRpc(network, endpoint, properties, pool));
   }
 
-  /** Creates a link that takes ownership of one reference to {@code network}. */
-  public static NodeLink to(
-      NodeId node, Endpoint endpoint, RaftProperties properties, NetworkThread network) {
-    Duration timeout =
-        Duration.ofNanos(
-            RaftClientConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.NANOSECONDS));
-    return new NodeLink(
-        Names.peer(node), new TcpRpc(network, endpoint, timeout, Frame.bodyBytesMax(properties)));
+  /**
+   * Creates a link whose requests complete on the network thread, so their callbacks must not
+   * block. It takes ownership of one reference to {@code network}.
+   *
+   * @param silenceMax see {@link Connection#endWhenSilentFor}
+   */
+  public static NodeLink ofClient(
+      NodeId node,
+      Endpoint endpoint,
+      RaftProperties properties,
+      NetworkThread network,
+      Duration silenceMax) {
+    TcpRpc rpc = new TcpRpc(network, endpoint, properties, Runnable::run);
+    rpc.endWhenSilentFor(silenceMax);
+    return new NodeLink(Names.peer(node), rpc);
   }
 
   /**
@@ -81,14 +91,6 @@ public final class NodeLink {
    */
   public void prepare() {
     rpc.prepare();
-  }
-
-  /**
-   * Makes successful requests complete on the network thread, so their callbacks must not block.
-   * Call this method before the first request.
-   */
-  public void completeDirectly() {
-    rpc.completeDirectly();
   }
 
   /** Whether a request has failed or the link has been closed. */

@@ -6,15 +6,17 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.protocol.GroupListRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.thirdparty.com.google.common.util.concurrent.MoreExecutors;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.jspecify.annotations.Nullable;
 
@@ -24,34 +26,37 @@ final class TcpRpc {
   private final Connection connection;
   private final Duration timeout;
   private final AtomicBoolean closed = new AtomicBoolean();
+  private final Executor completions;
 
   /**
-   * The executor that completes the requests, in order. By default it uses a thread pool, because
-   * the callbacks of callers may block.
+   * Creates the transport, which takes ownership of one reference to {@code network}.
+   *
+   * @param completions completes the requests, in order
    */
-  private volatile Executor completions;
-
-  /** Creates the transport, which takes ownership of one reference to {@code network}. */
-  TcpRpc(NetworkThread network, Endpoint endpoint, Duration timeout, int frameBytesMax) {
+  TcpRpc(
+      NetworkThread network, Endpoint endpoint, RaftProperties properties, Executor completions) {
     this.network = network;
     this.connection =
-        new Connection(network, endpoint, frameBytesMax, new Connection.Listener() {});
-    this.timeout = timeout;
-    this.completions = MoreExecutors.newSequentialExecutor(network.blocking());
+        new Connection(
+            network, endpoint, Frame.bodyBytesMax(properties), new Connection.Listener() {});
+    this.timeout =
+        Duration.ofNanos(
+            RaftClientConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.NANOSECONDS));
+    this.completions = completions;
   }
 
   /**
    * Sends a write or a query. Fails with a {@code TimeoutIOException} if no reply comes in time.
    */
   CompletableFuture<RaftClientReply> send(RaftClientRequest request) {
-    Executor executor = completions;
     CompletableFuture<RaftClientReply> result = new CompletableFuture<>();
     connection.call(
         Frame.Kind.CLIENT,
         ClientProtoUtils.toRaftClientRequestProto(request),
         timeout,
         (reply, failure) ->
-            NetworkThread.executeOrRun(executor, () -> complete(result, request, reply, failure)));
+            NetworkThread.executeOrRun(
+                completions, () -> complete(result, request, reply, failure)));
     return result;
   }
 
@@ -89,8 +94,8 @@ final class TcpRpc {
     Frame.Kind.CLIENT.parser(); // Initializes the classes of Ratis's messages.
   }
 
-  void completeDirectly() {
-    completions = Runnable::run;
+  void endWhenSilentFor(Duration silenceMax) {
+    connection.endWhenSilentFor(silenceMax);
   }
 
   void close() {

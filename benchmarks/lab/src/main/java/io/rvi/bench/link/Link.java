@@ -53,6 +53,7 @@ public final class Link implements AutoCloseable {
   private boolean refusing;
   private boolean targetDown;
   private boolean discardsAfterClose;
+  private long accepted;
 
   /**
    * The number of responses left until a {@link #cutOnReply} is triggered, or 0 if no such cut is
@@ -145,6 +146,11 @@ public final class Link implements AutoCloseable {
 
   boolean discardsAfterClose() {
     return discardsAfterClose;
+  }
+
+  /** Returns how many connections the link has ever accepted. */
+  long accepted() {
+    return call(() -> accepted);
   }
 
   /** Resets all connections and refuses new ones. */
@@ -315,6 +321,7 @@ public final class Link implements AutoCloseable {
     }
     Connection connection = new Connection(this, near);
     connections.add(connection);
+    accepted++;
     startOrPump(connection);
   }
 

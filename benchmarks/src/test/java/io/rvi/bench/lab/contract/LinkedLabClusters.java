@@ -69,14 +69,22 @@ final class LinkedLabClusters extends LabClusters implements LinkedCluster.Facto
 
     @Override
     public void loseConnections(NodeId one, NodeId other) {
-      forget(one, other);
-      forget(other, one);
+      forget(Party.node(one), Party.node(other));
+      forget(Party.node(other), Party.node(one));
     }
 
-    private void forget(NodeId dialer, NodeId target) {
-      links
-          .link(Party.node(dialer), Party.node(target))
-          .ifPresent(link -> Firewall.forget(link, any -> true));
+    @Override
+    public void loseConnections(String clientId) {
+      nodes().forEach(node -> forget(Party.client(clientId), Party.node(node)));
+    }
+
+    private void forget(Party dialer, Party target) {
+      links.link(dialer, target).ifPresent(link -> Firewall.forget(link, any -> true));
+    }
+
+    @Override
+    public long connectionsOpened(String clientId, NodeId to) {
+      return Firewall.accepted(links.link(Party.client(clientId), Party.node(to)).orElseThrow());
     }
 
     @Override

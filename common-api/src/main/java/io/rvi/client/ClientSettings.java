@@ -1,6 +1,5 @@
-package io.rvi.isr.client;
+package io.rvi.client;
 
-import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * @param deadlineNanos the longest that an operation may take
  * @param detectionNanos how long a node may be silent before it counts as dead
  */
-record ClientSettings(
+public record ClientSettings(
     String clientId,
     int recordBytesMax,
     int batchBytes,
@@ -26,13 +25,12 @@ record ClientSettings(
     long lingerNanos,
     long deadlineNanos,
     long detectionNanos) {
+  /** The most records in a batch. This bounds the encoded size of a batch of empty records. */
+  public static final int BATCH_RECORDS_MAX = 16_384;
+
   /** The maximum interval between ticks, which are the periodic checks of pending appends. */
   private static final long TICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /**
-   * The client looks up the leader once a batch has gone unanswered for the failure detection time
-   * divided by this value.
-   */
   private static final int SUSPICIONS_PER_DETECTION = 4;
 
   /**
@@ -41,10 +39,10 @@ record ClientSettings(
    */
   private static final int TICKS_PER_DEADLINE = 20;
 
-  static ClientSettings of(ClientSpec spec) {
-    Settings settings = spec.settings();
+  /** Reads the common settings. */
+  public static ClientSettings of(String clientId, Settings settings) {
     return new ClientSettings(
-        spec.clientId(),
+        clientId,
         settings.get(CommonSettings.RECORD_BYTES_MAX),
         settings.get(CommonSettings.BATCH_BYTES),
         settings.get(CommonSettings.IN_FLIGHT),
@@ -54,7 +52,8 @@ record ClientSettings(
         settings.get(CommonSettings.FAILURE_DETECTION).toNanos());
   }
 
-  String closedMessage() {
+  /** Why everything fails once the client is closed. */
+  public String closedMessage() {
     return "client " + clientId + " is closed";
   }
 
@@ -67,24 +66,16 @@ record ClientSettings(
    * How long an operation may run before the client fails it. This is one tick less than the
    * deadline, so that the operation never overruns the deadline.
    */
-  long endNanos() {
+  long lifetimeNanos() {
     return deadlineNanos - tickNanos();
   }
 
   /**
-   * How long a batch may go unanswered before the client asks all nodes who the leader is. This is
-   * well below the failure detection time, so that the client finds a new leader as soon as one is
-   * elected.
+   * How long a request may go unanswered before the client asks all nodes who the leader is. This
+   * is well below the failure detection time, so that the client finds a new leader as soon as one
+   * is elected.
    */
-  long suspicionNanos() {
+  public long suspicionNanos() {
     return detectionNanos / SUSPICIONS_PER_DETECTION;
-  }
-
-  /**
-   * How long to wait for the reply to a read or a controller request, as long as the node still
-   * answers pings.
-   */
-  long patienceNanos() {
-    return 2 * detectionNanos;
   }
 }

@@ -1,18 +1,17 @@
-package io.rvi.isr.client;
+package io.rvi.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.Test;
 
 class InboxTest {
   private final List<PendingAppend> refused = new ArrayList<>();
-  private final PendingAppend first = new PendingAppend(new byte[1], 0);
-  private final PendingAppend second = new PendingAppend(new byte[1], 0);
+  private final PendingAppend first = new PendingAppend(new FakeLoop(), new byte[1], 0);
+  private final PendingAppend second = new PendingAppend(new FakeLoop(), new byte[1], 0);
 
   /**
    * The second append arrives, as if from another thread, just before the loop rejects the first.
@@ -21,7 +20,7 @@ class InboxTest {
   void shouldEndWhatWasPutBehindAnAppendThatTheLoopRejects() {
     // given
     EndingLoop loop = new EndingLoop(true);
-    Inbox inbox = new Inbox(loop, () -> {}, refused::add);
+    Inbox inbox = new Inbox(Loop.of(loop, () -> false), () -> {}, refused::add);
     loop.meanwhile = () -> inbox.put(second);
 
     // when
@@ -34,7 +33,7 @@ class InboxTest {
   @Test
   void shouldEndWhatALoopAcceptedAndForgotAsItEnded() {
     // given
-    Inbox inbox = new Inbox(new EndingLoop(false), () -> {}, refused::add);
+    Inbox inbox = new Inbox(Loop.of(new EndingLoop(false), () -> false), () -> {}, refused::add);
 
     // when
     inbox.put(first);
@@ -45,11 +44,12 @@ class InboxTest {
   }
 
   /** An event loop that shuts down while a task is being submitted. */
-  private static final class EndingLoop extends AbstractExecutorService {
+  private static final class EndingLoop extends ScheduledThreadPoolExecutor {
     private final boolean rejects;
     private Runnable meanwhile = () -> {};
 
     EndingLoop(boolean rejects) {
+      super(0);
       this.rejects = rejects;
     }
 
@@ -63,24 +63,6 @@ class InboxTest {
 
     @Override
     public boolean isShutdown() {
-      return true;
-    }
-
-    @Override
-    public boolean isTerminated() {
-      return true;
-    }
-
-    @Override
-    public void shutdown() {}
-
-    @Override
-    public List<Runnable> shutdownNow() {
-      return List.of();
-    }
-
-    @Override
-    public boolean awaitTermination(long timeout, TimeUnit unit) {
       return true;
     }
   }

@@ -1,4 +1,4 @@
-package io.rvi.raft.client;
+package io.rvi.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,21 +1,19 @@
-package io.rvi.isr.client;
+package io.rvi.client;
 
 import java.util.ArrayDeque;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes appends from any thread to the event loop, in order and without allocating.
+ * Passes appends from any thread to the loop, in order and without allocating.
  *
  * <p>Only the thread that finds the inbox empty wakes the loop. Threads that add appends after it
  * rely on that wake-up. If the loop has stopped, the first thread must therefore fail every append
  * in the inbox, not only its own.
  */
 final class Inbox {
-  private final ExecutorService loop;
+  private final Loop loop;
   private final Runnable drain;
   private final Consumer<PendingAppend> refuse;
   private final AtomicReference<@Nullable PendingAppend> newest = new AtomicReference<>();
@@ -27,7 +25,7 @@ final class Inbox {
    * @param refuse a callback that fails an append that the loop will never see; any thread may call
    *     it
    */
-  Inbox(ExecutorService loop, Runnable drain, Consumer<PendingAppend> refuse) {
+  Inbox(Loop loop, Runnable drain, Consumer<PendingAppend> refuse) {
     this.loop = loop;
     this.drain = drain;
     this.refuse = refuse;
@@ -40,23 +38,10 @@ final class Inbox {
       before = newest.get();
       append.before = before;
     } while (!newest.compareAndSet(before, append));
-    if (before == null && !tellLoop()) {
+    if (before == null && !loop.execute(drain)) {
       ArrayDeque<PendingAppend> unseen = new ArrayDeque<>();
       drainTo(unseen);
       unseen.forEach(refuse);
-    }
-  }
-
-  /**
-   * Schedules a task on the loop to drain the inbox, and returns whether that task is certain to
-   * run. A loop that is shutting down may drop a task that it has accepted.
-   */
-  private boolean tellLoop() {
-    try {
-      loop.execute(drain);
-      return !loop.isShutdown();
-    } catch (RejectedExecutionException e) {
-      return false;
     }
   }
 
@@ -79,7 +64,7 @@ final class Inbox {
       PendingAppend next = oldest.before;
       oldest.before = null;
       queue.add(oldest);
-      bytes += oldest.payload().length;
+      bytes += oldest.payloadBytes();
       oldest = next;
     }
     return bytes;

@@ -1,4 +1,4 @@
-package io.rvi.raft.client;
+package io.rvi.client;
 
 import java.time.Duration;
 import java.util.Iterator;
@@ -10,15 +10,14 @@ import java.util.function.BooleanSupplier;
  * Limits how many of a client's partitions send to one node at a time while that node is
  * overloaded. A partition must hold a <em>turn</em> to send.
  *
- * <p>Each busy Raft group keeps several threads runnable. With dozens of busy groups, heartbeats
- * and the garbage collector wait so long for a core that followers start elections. Clients then
- * resend their appends, which adds more load. Records that wait in the client instead cost the node
- * nothing, and are sent in larger batches.
+ * <p>A busy partition can keep several of a node's threads runnable. With dozens of them,
+ * heartbeats and the garbage collector wait so long for a core that followers start elections.
+ * Clients then resend their appends, which adds more load. Records that wait in the client instead
+ * cost the node nothing, and are sent in larger batches.
  *
  * <p>There is no limit at first. The limit halves when a response takes much longer than the node's
  * best response time, and otherwise grows by one per round trip. A node that is merely far away is
- * equally slow at any load, so it causes no limit. This class is thread-safe, and all times are
- * monotonic.
+ * equally slow at any load, so it causes no limit.
  */
 final class NodeTurns {
   /**
@@ -60,7 +59,7 @@ final class NodeTurns {
   }
 
   /** Adjusts the limit, based on how long the node took to acknowledge a batch as stored. */
-  synchronized void responded(long sentNanos, long nowNanos) {
+  void responded(long sentNanos, long nowNanos) {
     long tookNanos = nowNanos - sentNanos;
     unloadedNanos = Math.min(unloadedNanos, tookNanos);
     if (wasCut && sentNanos - cutAtNanos < 0) {
@@ -94,8 +93,8 @@ final class NodeTurns {
     private State state = State.IDLE;
 
     /**
-     * Creates an idle turn. {@code onGrant} runs when the turn is granted. It runs under a lock, so
-     * it must do no more than schedule the next {@link #take}.
+     * Creates an idle turn. {@code onGrant} runs when the turn is granted. It runs within another
+     * partition's call, so it must do no more than schedule the next {@link #take}.
      */
     Turn(Runnable onGrant) {
       this.onGrant = onGrant;
@@ -106,19 +105,17 @@ final class NodeTurns {
      * wait in the queue.
      */
     boolean take() {
-      synchronized (NodeTurns.this) {
-        if (state == State.IN_USE) {
-          release();
-        }
-        if (state == State.IDLE && held + 1 > limit) {
-          waiting.add(this);
-          state = State.WAITING;
-        } else if (state != State.WAITING) {
-          held += state == State.IDLE ? 1 : 0;
-          state = State.IN_USE;
-        }
-        return state == State.IN_USE;
+      if (state == State.IN_USE) {
+        release();
       }
+      if (state == State.IDLE && held + 1 > limit) {
+        waiting.add(this);
+        state = State.WAITING;
+      } else if (state != State.WAITING) {
+        held += state == State.IDLE ? 1 : 0;
+        state = State.IN_USE;
+      }
+      return state == State.IN_USE;
     }
 
     /**
@@ -126,22 +123,18 @@ final class NodeTurns {
      * for those batches to complete.
      */
     boolean mayPipeline() {
-      synchronized (NodeTurns.this) {
-        return !wasCut || (state == State.IN_USE && waiting.isEmpty() && held <= limit);
-      }
+      return !wasCut || (state == State.IN_USE && waiting.isEmpty() && held <= limit);
     }
 
     /** Gives up the turn, or the place in the queue. */
     void release() {
-      synchronized (NodeTurns.this) {
-        if (state == State.WAITING) {
-          waiting.remove(this);
-        } else if (state != State.IDLE) {
-          held--;
-        }
-        state = State.IDLE;
-        grant();
+      if (state == State.WAITING) {
+        waiting.remove(this);
+      } else if (state != State.IDLE) {
+        held--;
       }
+      state = State.IDLE;
+      grant();
     }
 
     /**
@@ -150,11 +143,9 @@ final class NodeTurns {
      * responding, releasing the turn also lets the other partitions notice the silence soon.
      */
     void stalled() {
-      synchronized (NodeTurns.this) {
-        if (wasCut && state == State.IN_USE) {
-          limit++;
-          release();
-        }
+      if (wasCut && state == State.IN_USE) {
+        limit++;
+        release();
       }
     }
   }

@@ -1,9 +1,8 @@
-package io.rvi.isr.client;
+package io.rvi.client;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Holds the appends that are not in a batch yet, oldest first, and decides how to batch them. */
 final class AppendQueue {
@@ -35,7 +34,7 @@ final class AppendQueue {
   }
 
   boolean fillsABatch() {
-    return queuedBytes >= settings.batchBytes();
+    return queuedBytes >= settings.batchBytes() || queue.size() >= ClientSettings.BATCH_RECORDS_MAX;
   }
 
   void takeFrom(Inbox inbox) {
@@ -50,10 +49,10 @@ final class AppendQueue {
    * @return 0 if a batch should be sent now
    */
   long lingerNanos(long nowNanos) {
-    if (settings.lingerNanos() == 0 || queuedBytes >= settings.batchBytes()) {
+    if (settings.lingerNanos() == 0 || fillsABatch()) {
       return 0;
     }
-    long beganNanos = queue.getFirst().endNanos() - settings.endNanos();
+    long beganNanos = queue.getFirst().endNanos() - settings.lifetimeNanos();
     return Math.max(0, settings.lingerNanos() - (nowNanos - beganNanos));
   }
 
@@ -68,14 +67,14 @@ final class AppendQueue {
     long firstEnd = queue.getFirst().endNanos();
     long bytesMax = batchBytesMax(requestsFree);
     long bytes = 0;
-    while (!queue.isEmpty()) {
+    while (!queue.isEmpty() && taken.size() < ClientSettings.BATCH_RECORDS_MAX) {
       PendingAppend next = queue.getFirst();
-      boolean fits = bytes + next.payload().length <= bytesMax;
+      boolean fits = bytes + next.payloadBytes() <= bytesMax;
       if (!taken.isEmpty() && (!fits || next.endNanos() - firstEnd > spreadNanos)) {
         break;
       }
       taken.add(removeFirst());
-      bytes += next.payload().length;
+      bytes += next.payloadBytes();
     }
     return taken;
   }
@@ -94,22 +93,17 @@ final class AppendQueue {
     return Math.min(settings.batchBytes(), share);
   }
 
-  private PendingAppend removeFirst() {
+  PendingAppend removeFirst() {
     PendingAppend first = queue.removeFirst();
-    queuedBytes -= first.payload().length;
+    queuedBytes -= first.payloadBytes();
     return first;
   }
 
-  /** Removes the appends whose deadline has passed. */
-  void removeDue(long nowNanos, Consumer<PendingAppend> each) {
-    while (!queue.isEmpty() && nowNanos - queue.getFirst().endNanos() >= 0) {
-      each.accept(removeFirst());
-    }
-  }
-
-  void removeAll(Consumer<PendingAppend> each) {
-    while (!queue.isEmpty()) {
-      each.accept(removeFirst());
-    }
+  /**
+   * Whether the oldest append's deadline is no later than a given time. Threads can queue appends
+   * in another order than they read the clock, but only while their calls overlap.
+   */
+  boolean isDueBy(long limitNanos) {
+    return !queue.isEmpty() && queue.getFirst().endNanos() - limitNanos <= 0;
   }
 }

@@ -1,10 +1,9 @@
-package io.rvi.isr.client;
+package io.rvi.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -61,9 +60,12 @@ class AppendQueueTest {
             TimeUnit.SECONDS.toNanos(10),
             TimeUnit.SECONDS.toNanos(1));
     AppendQueue queue = new AppendQueue(settings);
-    Inbox inbox = new Inbox(ForkJoinPool.commonPool(), () -> {}, refused -> {});
+    FakeLoop loop = new FakeLoop();
+    Inbox inbox = new Inbox(loop, () -> {}, refused -> {});
     for (int i = 0; i < records; i++) {
-      inbox.put(new PendingAppend(new byte[RECORD_BYTES], ARRIVED_NANOS + settings.endNanos()));
+      inbox.put(
+          new PendingAppend(
+              loop, new byte[RECORD_BYTES], ARRIVED_NANOS + settings.lifetimeNanos()));
     }
     queue.takeFrom(inbox);
     return queue;

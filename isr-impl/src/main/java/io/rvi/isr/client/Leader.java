@@ -6,6 +6,6 @@ import java.util.UUID;
 /**
  * A partition's leader, as far as the client knows.
  *
- * @param leader the link to the leader
+ * @param link the link to the leader
  */
-record Route(UUID topicId, Link leader) {}
+record Leader(UUID topicId, Link link) {}
