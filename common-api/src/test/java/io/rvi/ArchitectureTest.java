@@ -31,6 +31,16 @@ final class ArchitectureTest {
           .resideOutsideOfPackages("java..", "io.rvi.api", "io.rvi.spi", "org.jspecify..");
 
   @ArchTest
+  static final ArchRule CLIENT_KNOWS_API_AND_SPI_ALONE =
+      noClasses()
+          .that()
+          .resideInAPackage("io.rvi.client")
+          .should()
+          .dependOnClassesThat()
+          .resideOutsideOfPackages(
+              "java..", "io.rvi.api", "io.rvi.spi", "io.rvi.client", "org.jspecify..");
+
+  @ArchTest
   static final ArchRule MEMORY_KNOWS_API_AND_SPI_ALONE =
       noClasses()
           .that()

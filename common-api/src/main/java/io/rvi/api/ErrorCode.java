@@ -4,7 +4,7 @@ package io.rvi.api;
 public enum ErrorCode {
   /** An argument, such as a name, count or size, is invalid. */
   INVALID_ARGUMENT,
-  /** The record is larger than the cluster's {@code record.bytes.max}. */
+  /** The record exceeds the cluster's {@code record.bytes.max} or the client's pending bytes. */
   RECORD_TOO_LARGE,
   /** The offset lies outside the readable range, from the first offset to the high watermark. */
   OFFSET_OUT_OF_RANGE,
