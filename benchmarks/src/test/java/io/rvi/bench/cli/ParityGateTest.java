@@ -18,13 +18,18 @@ import io.rvi.bench.run.RunConfigReader;
 import io.rvi.bench.terminal.Context;
 import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.terminal.Terminal;
+import io.rvi.isr.IsrBackend;
+import io.rvi.raft.RaftBackend;
 import io.rvi.spi.LogBackend;
+import io.rvi.spi.ParityItem;
+import io.rvi.spi.Settings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +63,17 @@ final class ParityGateTest {
     assertThat(rvi(Map.of(), "plan", "-P", "flush=none,group,each"))
         .as(err.toString(UTF_8))
         .isEqualTo(ExitCode.FINE);
+  }
+
+  @Test
+  void shouldStateNoDifferenceBetweenTheClientsOfIsrAndRaft() {
+    Map<ParityItem, String> isr = new IsrBackend().effective(Settings.defaults());
+    Map<ParityItem, String> raft = new RaftBackend().effective(Settings.defaults());
+
+    assertThat(isr.keySet())
+        .contains(ParityItem.RETRY_PAUSE)
+        .filteredOn(item -> !Objects.equals(isr.get(item), raft.get(item)))
+        .isSubsetOf(ParityItem.ACK_POINT, ParityItem.REPLICATION_WINDOW, ParityItem.IMPLEMENTATION);
   }
 
   @ParameterizedTest

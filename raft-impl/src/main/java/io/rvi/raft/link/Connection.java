@@ -107,6 +107,8 @@ public final class Connection {
   /** Silence is counted in checks, so that a pause of this process counts as only one. */
   private int silentChecks;
 
+  private long pingedNanos;
+
   private boolean dialled;
   private @Nullable Channel channel;
   private boolean connected;
@@ -239,14 +241,31 @@ public final class Connection {
     boolean isSilent = connected && !pending.isEmpty() && receivedBytes() == receivedAtCheck;
     receivedAtCheck = receivedBytes();
     silentChecks = isSilent ? silentChecks + 1 : 0;
-    if (silentChecks > CHECKS_PER_SILENCE) {
+    if (silentChecks > CHECKS_PER_SILENCE / 2 && network.anyOpen(this::mayWaitBehind)) {
+      silentChecks = CHECKS_PER_SILENCE / 2;
+      progressNanos = OptionalLong.of(System.nanoTime());
+    } else if (silentChecks > CHECKS_PER_SILENCE) {
       long silentMs = TimeUnit.NANOSECONDS.toMillis(CHECKS_PER_SILENCE * checkNanos);
       end(new TimeoutIOException(endpoint + " was silent for " + silentMs + " ms"));
     } else if (silentChecks == CHECKS_PER_SILENCE / 2) {
+      pingedNanos = System.nanoTime();
       start(Frame.Kind.PING, Empty.getDefaultInstance(), null, (reply, failure) -> {});
     }
     checkPlanned = false;
     planSilenceCheck();
+  }
+
+  /**
+   * Whether another connection to the same node is making progress on a request that is older than
+   * this one's ping. On a slow link, the ping waits behind that request. Younger requests explain
+   * no silence, so a busy connection does not hide a dead one.
+   */
+  private boolean mayWaitBehind(Connection other) {
+    return other.endpoint.equals(endpoint)
+        && other.receivedBytes() > 0
+        && System.nanoTime() - other.readNanos < CHECKS_PER_SILENCE / 2 * checkNanos
+        && !other.pending.isEmpty()
+        && other.pending.values().iterator().next().sentNanos() - pingedNanos < 0;
   }
 
   private Future<?> checkAfter(Duration wait, long id, Duration timeout) {

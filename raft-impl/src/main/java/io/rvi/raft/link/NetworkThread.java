@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.ratis.thirdparty.com.google.common.util.concurrent.ThreadFactoryBuilder;
 import org.apache.ratis.thirdparty.io.netty.bootstrap.Bootstrap;
 import org.apache.ratis.thirdparty.io.netty.bootstrap.ServerBootstrap;
@@ -128,6 +129,10 @@ public final class NetworkThread {
 
   void ended(Connection connection) {
     connections.remove(connection);
+  }
+
+  boolean anyOpen(Predicate<Connection> test) {
+    return connections.stream().anyMatch(test);
   }
 
   /** Waits, for a bounded time, until the last release has closed all connections. */
