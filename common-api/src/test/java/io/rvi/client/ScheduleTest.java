@@ -123,7 +123,7 @@ final class ScheduleTest {
       } else {
         var unused = run.append(4 + random.nextInt(200));
       }
-      run.loop.passMs(random.nextInt(3) * random.nextInt(30));
+      run.loop.passMs(random.nextLong(3) * random.nextLong(30));
       assertThat(run.leader.inFlight.size()).isLessThanOrEqualTo(run.settings.inFlight());
       assertThat(run.leader.inFlight.stream().mapToLong(FakeRoute.Sent::bytes).sum())
           .isLessThanOrEqualTo(run.settings.pendingBytesMax());
@@ -151,7 +151,7 @@ final class ScheduleTest {
     switch (random.nextInt(12)) {
       case 0 -> leader.reconnect();
       case 1 -> leader.stall(random.nextLong(2 * run.settings.deadlineNanos()));
-      case 2 -> leader.bytesPerSecond = 200 + random.nextInt(5_000);
+      case 2 -> leader.bytesPerSecond = 200 + random.nextLong(5_000);
       case 3 -> leader.replyNanos = random.nextInt(200_000_000);
       case 4 -> leader.refusal = one -> one.retry(Stored.NO, ErrorCode.NOT_ENOUGH_REPLICAS, "few");
       case 5 -> leader.refusal = one -> one.giveUp(Stored.NO, ErrorCode.STORAGE, "full");
@@ -181,7 +181,7 @@ final class ScheduleTest {
     "2s, 8563ms, 256, 256, 8",
   })
   void shouldAcknowledgeMostOfALastingOverloadAndEndItWithinADeadline(
-      String deadline, String detection, int recordKib, int linkKib, int overload) {
+      String deadline, String detection, int recordKib, long linkKib, int overload) {
     // given
     Run run = new Run(Map.of("request.deadline", deadline, "failureDetection", detection));
     Duration time = Duration.ofNanos(run.settings.deadlineNanos()).multipliedBy(5);
