@@ -46,11 +46,12 @@ final class Pace {
   }
 
   /**
-   * Whether a batch may leave in this place. The batches in flight are thus about half a deadline's
-   * work at most, and an overload leaves no more than that behind.
+   * Whether a batch may leave in this place, which it may behind half a deadline's work at most.
+   * Its own share is left out. Only a deeper window can show that a leader is as slow at any load,
+   * so counting it would keep such a leader at one batch for good.
    */
   boolean allows(int place) {
-    return place == 1 || SAFETY * latestNanos * place <= marginNanosMax;
+    return SAFETY * latestNanos * (place - 1) <= marginNanosMax;
   }
 
   /** The time that a record must have left to be worth sending in this place. */
