@@ -25,6 +25,8 @@ final class AppendQueue {
   /** The total payload size of the queued appends. */
   private long queuedBytes;
 
+  private boolean wasCutByAge;
+
   AppendQueue(ClientSettings settings) {
     this.settings = settings;
   }
@@ -67,16 +69,27 @@ final class AppendQueue {
     long firstEnd = queue.getFirst().endNanos();
     long bytesMax = batchBytesMax(requestsFree);
     long bytes = 0;
+    wasCutByAge = false;
     while (!queue.isEmpty() && taken.size() < ClientSettings.BATCH_RECORDS_MAX) {
       PendingAppend next = queue.getFirst();
       boolean fits = bytes + next.payloadBytes() <= bytesMax;
       if (!taken.isEmpty() && (!fits || next.endNanos() - firstEnd > spreadNanos)) {
+        wasCutByAge = fits && queuedBytes + bytes <= settings.batchBytes();
         break;
       }
       taken.add(removeFirst());
       bytes += next.payloadBytes();
     }
     return taken;
+  }
+
+  /**
+   * Whether the last batch had room for all that is still queued, and left it only for its later
+   * deadlines. The rest must then follow at once. A partition that may send one batch at a time
+   * would otherwise fall behind any load once its batches are a tenth of the deadline apart.
+   */
+  boolean wasCutByAge() {
+    return wasCutByAge;
   }
 
   /**

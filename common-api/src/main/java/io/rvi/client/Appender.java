@@ -124,13 +124,16 @@ public final class Appender {
    * Sends as many new batches as the limits allow. An acknowledgement or a timer calls it again.
    */
   private void pump() {
+    boolean follows = false;
     while (setback == null && !queue.isEmpty() && window.size() < settings.inFlight()) {
       NodeWindows.Share at = shareOfLeader();
       long nowNanos = loop.now();
-      if (at == null || !(window.isEmpty() || mayPipeline(at, nowNanos))) {
+      if (at == null || !(follows || window.isEmpty() || mayPipeline(at, nowNanos))) {
         return;
       }
-      failQueuedDueBy(nowNanos + pace.marginNanos(window.size() + 1));
+      if (!follows) {
+        failQueuedDueBy(nowNanos + pace.marginNanos(window.size() + 1));
+      }
       if (queue.isEmpty()) {
         break;
       }
@@ -138,6 +141,7 @@ public final class Appender {
         return;
       }
       sendNew(at, nowNanos);
+      follows = queue.wasCutByAge();
     }
     if (share != null && window.isEmpty()) {
       share.leave();
