@@ -79,7 +79,13 @@ public final class Appender {
       return CompletableFuture.failedFuture(unsent(ErrorCode.CLOSED, settings.closedMessage()));
     }
     if (budget.take(payload.length)) {
-      PendingAppend append = new PendingAppend(loop, payload.clone(), pipeline.deadline());
+      PendingAppend append;
+      try {
+        append = new PendingAppend(loop, payload.clone(), pipeline.deadline());
+      } catch (OutOfMemoryError e) {
+        budget.give(1, payload.length);
+        throw e;
+      }
       inbox.put(append);
       return append;
     }

@@ -15,9 +15,9 @@ import java.util.function.BooleanSupplier;
  * Clients then resend their appends, which adds more load. Records that wait in the client instead
  * cost the node nothing, and are sent in larger batches.
  *
- * <p>There is no limit at first. The limit halves when a response takes much longer than the node's
- * best response time, and otherwise grows by one per round trip. A node that is merely far away is
- * equally slow at any load, so it causes no limit.
+ * <p>There is no limit at first. The limit halves when all responses take much longer than the
+ * node's best response time, and otherwise grows by one per round trip. A node that is merely far
+ * away is equally slow at any load, so it causes no limit.
  */
 final class NodeTurns {
   /**
@@ -25,6 +25,12 @@ final class NodeTurns {
    * back to the other.
    */
   private static final int LIMIT_MIN = 2;
+
+  /**
+   * An overload delays every response, whereas an uneven disk or link lets some through quickly.
+   * Even if half of all responses are slow by chance, so many in a row practically never are.
+   */
+  private static final int SLOW_IN_A_ROW = 16;
 
   private final long toleranceNanos;
   private final BooleanSupplier mayLimit;
@@ -38,6 +44,7 @@ final class NodeTurns {
 
   private double limit = Double.POSITIVE_INFINITY;
   private long unloadedNanos = Long.MAX_VALUE;
+  private long slowInARow;
   private boolean wasCut;
   private long cutAtNanos;
 
@@ -49,8 +56,8 @@ final class NodeTurns {
   }
 
   /**
-   * Creates an instance with no limit yet. The node counts as overloaded when a response time
-   * exceeds the node's best one by more than {@code tolerance}. The limit is lowered only while
+   * Creates an instance with no limit yet. The node counts as overloaded when its response times
+   * exceed the node's best one by more than {@code tolerance}. The limit is lowered only while
    * {@code mayLimit} returns true.
    */
   NodeTurns(Duration tolerance, BooleanSupplier mayLimit) {
@@ -62,15 +69,17 @@ final class NodeTurns {
   void responded(long sentNanos, long nowNanos) {
     long tookNanos = nowNanos - sentNanos;
     unloadedNanos = Math.min(unloadedNanos, tookNanos);
+    boolean isSlow = tookNanos - unloadedNanos > toleranceNanos;
+    slowInARow = isSlow ? slowInARow + 1 : 0;
     if (wasCut && sentNanos - cutAtNanos < 0) {
       return; // This batch was sent before the limit was last lowered.
     }
-    if (tookNanos - unloadedNanos <= toleranceNanos) {
+    if (!isSlow) {
       limit += 1 / limit;
       grant();
     } else if (held <= LIMIT_MIN || !mayLimit.getAsBoolean()) {
       unloadedNanos = tookNanos; // Too few partitions are busy to have caused the delay.
-    } else {
+    } else if (slowInARow >= SLOW_IN_A_ROW) {
       limit = Math.max(LIMIT_MIN, Math.min(limit, held) / 2);
       wasCut = true;
       cutAtNanos = nowNanos;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,22 @@ final class NodeTurnsTest {
   @Test
   void shouldNotLimitADistantNode() {
     assertThat(rounds(10, 10 * SLOW)).containsOnly(16L);
+  }
+
+  @Test
+  void shouldNotLimitANodeWhoseResponseTimeOnlyVaries() {
+    Random random = new Random(1);
+    turns.forEach(NodeTurns.Turn::take);
+
+    for (int i = 0; i < 10_000; i++) {
+      long sent = now;
+      now += random.nextInt(4) == 0 ? SLOW : FAST;
+      node.responded(sent, now);
+    }
+    turns.forEach(NodeTurns.Turn::release);
+
+    assertThat(round(FAST)).isEqualTo(16);
+    assertThat(turns).allMatch(NodeTurns.Turn::mayPipeline);
   }
 
   @Test

@@ -64,10 +64,13 @@ final class StarvationTest {
 
   @Test
   void shouldSendTheWholeBacklogOfAPartitionThatHasWaitedLongForItsTurn() {
-    // given a node whose response time varies so much that it seems to be overloaded
+    // given a node that is slow for most of each half second, and so seems to be overloaded
     Random random = new Random(1);
     Consumer<Attempt> answer =
-        attempt -> loop.after(random.nextLong(50_000_000), () -> attempt.committed(0, 1));
+        attempt ->
+            loop.after(
+                loop.now() / 50_000_000 % 10 == 0 ? 1_000_000 : 40_000_000,
+                () -> attempt.committed(0, 1));
     List<Appender> partitions = Stream.generate(() -> partition(answer)).limit(300).toList();
 
     // when

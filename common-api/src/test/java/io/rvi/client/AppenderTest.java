@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests each rule of the client, with the test in the role of the leader. */
-final class PipelineTest {
+final class AppenderTest {
   private static final long DEADLINE_MS = 10_000;
 
   private final FakeLoop loop = new FakeLoop();
@@ -137,10 +137,12 @@ final class PipelineTest {
     // when
     appenders.forEach(appender -> append(appender, 1));
 
-    // then half of them send at first, and the others as those are answered
-    assertThat(route.sent).hasSize(15);
-    List.copyOf(route.sent).forEach(sent -> sent.attempt().committed(0, 1));
-    loop.run();
+    // then half of the 15 that still waited at the sixteenth reply send, and the others in turn
+    assertThat(route.sent).hasSize(7);
+    for (int i = 0; i < route.sent.size(); i++) {
+      route.sent.get(i).attempt().committed(0, 1);
+      loop.run();
+    }
     assertThat(route.sent).hasSize(30);
   }
 
