@@ -294,7 +294,7 @@ final class PurgedLogTest {
       RaftClientReply reply =
           link.write(
                   RaftGroupId.valueOf(group),
-                  AppendRequest.encode(new UUID(1, 1), 0, 0, List.of(payload(1))))
+                  AppendRequest.encode(new UUID(1, 1), 0, 0, 0, List.of(payload(1))))
               .get();
       return AppendReply.parse(reply.getMessage().getContent()).baseOffset();
     } finally {

@@ -82,7 +82,7 @@ public final class ScriptedPartition implements AutoCloseable {
         .getStateMachineLogEntryBuilder()
         .setClientId(CLIENT.toByteString())
         .setCallId(index)
-        .setLogData(AppendRequest.encode(PRODUCER, sequence, sequence, payloads));
+        .setLogData(AppendRequest.encode(PRODUCER, sequence, sequence, 0, payloads));
     sequence += records;
     return entry.build();
   }

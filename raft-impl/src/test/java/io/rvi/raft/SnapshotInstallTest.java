@@ -164,7 +164,7 @@ final class SnapshotInstallTest {
         .getConfigurationEntryBuilder()
         .addAllPeers(ProtoUtils.toRaftPeerProtos(group.peers(1, 3, 4)));
     return new Snapshot(
-        TermIndex.valueOf(newest.getTerm(), index), 100, voters.build(), terms, List.of());
+        TermIndex.valueOf(newest.getTerm(), index), 100, voters.build(), terms, List.of(), 0);
   }
 
   private Optional<InstallSnapshotResult> install(long term, Snapshot snapshot) {

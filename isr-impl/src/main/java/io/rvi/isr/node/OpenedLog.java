@@ -28,8 +28,8 @@ final class OpenedLog implements LogListener {
   private static final int SCAN_BYTES = 1 << 20;
 
   /**
-   * How much of the log's tail is scanned to rebuild the deduplication state. The scan must cover
-   * every batch that a producer may still retry. At 25 MB/s, a partition receives less than 256 MiB
+   * How much of the log's tail is scanned to rebuild the deduplication state. A retry of an older batch
+   * ends with an unknown outcome. At 25 MB/s, a partition receives less than 256 MiB
    * within the default request deadline. Reading 256 MiB takes under a second.
    */
   private static final long PRODUCER_BYTES = 256L << 20;
@@ -141,6 +141,7 @@ final class OpenedLog implements LogListener {
   private ProducerState producers(ReplicaConfig config) throws LogFailure {
     ProducerState recent = new ProducerState(config.dedupBatchesMax(), config.producersMax());
     long from = log.tailOffset(PRODUCER_BYTES);
+    recent.restartAt(from);
     long committed = log.recovery().highWatermark();
     while (from < log.endOffset()) {
       LogSlice slice = log.find(from, log.endOffset(), SCAN_BYTES);

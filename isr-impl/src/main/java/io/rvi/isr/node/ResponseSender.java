@@ -89,6 +89,10 @@ final class ResponseSender {
           .reply(
               caller.correlation(),
               new ClientMessage.ProduceReply(answer.baseOffset(), answer.epoch()));
+    } else if (answer.error() == ProduceError.UNKNOWN_PRODUCER) {
+      caller
+          .connection()
+          .reply(caller.correlation(), new ClientMessage.UnknownProducerReply(answer.baseOffset()));
     } else {
       refuse(caller, errorOf(answer.error()), partition + ": " + answer.error());
     }
@@ -176,7 +180,7 @@ final class ResponseSender {
 
   private static WireError errorOf(ProduceError error) {
     return switch (error) {
-      case NONE -> throw new IllegalArgumentException("no error");
+      case NONE, UNKNOWN_PRODUCER -> throw new IllegalArgumentException(error + " has its own reply");
       case NOT_LEADER -> WireError.NOT_LEADER;
       case NOT_ENOUGH_REPLICAS -> WireError.NOT_ENOUGH_REPLICAS;
       case OVERLOADED -> WireError.OVERLOADED;

@@ -16,6 +16,11 @@ public enum ProduceError {
   FENCED_PRODUCER,
   /** The batch is a retry, but the leader no longer remembers the original batch's offset. */
   DUPLICATE_FORGOTTEN,
+  /**
+   * The leader does not know the producer, and may have forgotten an earlier copy of the batch.
+   * Nothing was appended by this request.
+   */
+  UNKNOWN_PRODUCER,
   /** The leader's epoch ended while the append was pending. The batch may or may not commit. */
   EPOCH_CHANGED,
   /** The deadline passed while the append was pending. The batch may or may not commit. */

@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  * committed batches as a producer can have in flight. Truncating at or above the high watermark
  * therefore never loses the producer's sequence, and the log need not be read again.
  *
- * <p>At startup, the state is rebuilt by calling {@link #append} for each batch in order. Mutable
- * and not thread-safe.
+ * <p>A forgotten producer looks like a new one. The state therefore accepts an unknown producer's
+ * batch only if no copy of it can be among the forgotten batches.
+ *
+ * <p>At startup, the state is rebuilt by calling {@link #restartAt}, and then {@link #append} for
+ * each later batch in order. Mutable and not thread-safe.
  */
 public final class ProducerState {
   private final int committedBatchesMax;
@@ -24,6 +27,9 @@ public final class ProducerState {
 
   // The producers by id, least recently active first.
   private final Map<Long, Producer> producers = new LinkedHashMap<>(16, 0.75f, true);
+
+  // Every batch whose producer is not remembered lies below this offset. It is at most the log end.
+  private long forgottenEnd;
 
   /**
    * Creates an empty state.
@@ -50,12 +56,19 @@ public final class ProducerState {
 
   private static final Verdict FRESH = new Verdict.Fresh();
 
-  /** Checks a client's batch against its producer's epoch and sequence numbers. */
-  public Verdict judge(RecordBatch batch) {
+  /**
+   * Checks a client's batch against its producer's epoch and sequence numbers.
+   *
+   * @param offsetMin the lowest offset at which any attempt can have stored the batch
+   */
+  public Verdict judge(RecordBatch batch, long offsetMin) {
     if (batch.producerId() == RecordBatch.NO_PRODUCER) {
       return FRESH;
     }
     Producer producer = producers.get(batch.producerId());
+    if (producer == null && offsetMin < forgottenEnd) {
+      return new Verdict.Refused(ProduceError.UNKNOWN_PRODUCER);
+    }
     long first = batch.firstSequence();
     if (producer == null || batch.producerEpoch() > producer.epoch) {
       return first == 0 ? FRESH : new Verdict.Refused(ProduceError.OUT_OF_ORDER_SEQUENCE);
@@ -97,6 +110,13 @@ public final class ProducerState {
   /** Forgets the batches at or above a new log end. */
   public void truncateTo(long logEnd) {
     producers.values().removeIf(producer -> producer.truncateTo(logEnd));
+    forgottenEnd = Math.min(forgottenEnd, logEnd);
+  }
+
+  /** Forgets every producer, and continues with the batch at {@code offset}. */
+  public void restartAt(long offset) {
+    producers.clear();
+    forgottenEnd = offset;
   }
 
   /** All remembered batches in offset order, from which {@link #append} can rebuild the state. */
@@ -119,7 +139,9 @@ public final class ProducerState {
     }
     var eldest = producers.entrySet().iterator();
     while (producers.size() > producersMax && eldest.hasNext()) {
-      if (eldest.next().getValue().endOffset() <= highWatermark) {
+      long endOffset = eldest.next().getValue().endOffset();
+      if (endOffset <= highWatermark) {
+        forgottenEnd = Math.max(forgottenEnd, endOffset);
         eldest.remove();
       }
     }

@@ -53,6 +53,8 @@ final class SimClients {
     private final ArrayDeque<SimBatch> window = new ArrayDeque<>();
     private long nextSequence;
     private int epoch;
+    // A high watermark from before the producer's current epoch.
+    private long offsetMin;
 
     Producer(long id, SimPartition partition) {
       this.id = id;
@@ -79,7 +81,10 @@ final class SimClients {
      * Abandons the pending batches and starts a new producer epoch, because the log has lost track
      * of this producer's sequence.
      */
-    void beginAnew() {
+    void beginAnew(ReplicaEffect.AnswerProduce refusal) {
+      if (refusal.error() == ProduceError.UNKNOWN_PRODUCER) {
+        offsetMin = refusal.baseOffset();
+      }
       open.clear();
       window.clear();
       nextSequence = 0;
@@ -182,12 +187,13 @@ final class SimClients {
     SimReplica to = hearsay(producer.partition);
     attempts.put(id, new Attempt(producer, batch, to));
     long deadlineMs = to.node().clockMs() + REQUEST_TIMEOUT_MS;
+    long offsetMin = producer.offsetMin;
     cluster
         .network()
         .send(
             SimNetwork.CLIENTS,
             to.id(),
-            () -> arrive(to, id, number -> new ReplicaEvent.Produce(number, batch, deadlineMs)),
+            () -> arrive(to, id, number -> new ReplicaEvent.Produce(number, batch, offsetMin, deadlineMs)),
             () -> {});
     world.after(REQUEST_TIMEOUT_MS + world.random().below(20), () -> retry(id));
   }
@@ -228,8 +234,8 @@ final class SimClients {
     if (answer.error() == ProduceError.NONE) {
       from.partition().acknowledged(attempt.batch, answer.baseOffset());
     } else if (cluster.config().uncleanElection() && forgets(answer.error())) {
-      attempt.producer.beginAnew();
-    } else if (answer.error() == ProduceError.DUPLICATE_FORGOTTEN
+      attempt.producer.beginAnew(answer);
+    } else if (isForgotten(answer.error())
         && attempt.producer.open.contains(attempt.batch)) {
       throw new InvariantViolation(
           "G13 NoDuplicates", from.id() + " has forgotten " + attempt.batch);
@@ -251,8 +257,12 @@ final class SimClients {
             () -> {});
   }
 
+  private static boolean isForgotten(ProduceError error) {
+    return error == ProduceError.DUPLICATE_FORGOTTEN || error == ProduceError.UNKNOWN_PRODUCER;
+  }
+
   private static boolean forgets(ProduceError error) {
-    return error == ProduceError.DUPLICATE_FORGOTTEN
+    return isForgotten(error)
         || error == ProduceError.OUT_OF_ORDER_SEQUENCE
         || error == ProduceError.FENCED_PRODUCER;
   }

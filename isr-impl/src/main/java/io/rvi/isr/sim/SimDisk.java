@@ -343,6 +343,7 @@ final class SimDisk {
   RecoveredLog recover(ReplicaConfig config) {
     List<OffsetAndEpoch> found = new ArrayList<>();
     ProducerState producers = new ProducerState(config.dedupBatchesMax(), config.producersMax());
+    producers.restartAt(start);
     long latest = EpochHistory.NO_EPOCH;
     for (SimBatch batch : batches) {
       boolean isKnown = batch.baseOffset() + batch.count() > epochsFrom;

@@ -139,7 +139,7 @@ final class Stage {
   Stage append(String name, String record) {
     note(name + " is given " + record + " to append");
     long request = ++requests;
-    return step(name, new ReplicaEvent.Produce(request, names.record(record), Long.MAX_VALUE));
+    return step(name, new ReplicaEvent.Produce(request, names.record(record), 0, Long.MAX_VALUE));
   }
 
   /** Delivers the fetch that a replica has sent. */

@@ -206,9 +206,13 @@ public sealed interface ClientMessage extends Message {
 
   /**
    * Appends the batch in the frame's payload. The reply is a {@link ProduceReply} once the batch is
-   * committed, or a failure whose error code says whether the batch may have been stored.
+   * committed, an {@link UnknownProducerReply}, or a failure whose error code says whether the batch may have been stored.
+   *
+   * @param offsetMin the lowest offset at which any attempt can have stored the batch. It is a high
+   *     watermark that the producer knew before its first attempt, or 0. The producer may raise it
+   *     only once every attempt has been refused.
    */
-  record ProduceRequest(UUID topicId, int partition) implements ClientMessage {
+  record ProduceRequest(UUID topicId, int partition, long offsetMin) implements ClientMessage {
     @Override
     public MessageType type() {
       return MessageType.PRODUCE_REQUEST;
@@ -218,10 +222,11 @@ public sealed interface ClientMessage extends Message {
     public void encode(ByteBuf out) {
       Fields.writeUuid(out, topicId);
       out.writeInt(partition);
+      out.writeLong(offsetMin);
     }
 
     static ProduceRequest decode(ByteBuf in) {
-      return new ProduceRequest(Fields.readUuid(in), in.readInt());
+      return new ProduceRequest(Fields.readUuid(in), in.readInt(), in.readLong());
     }
   }
 
@@ -245,6 +250,28 @@ public sealed interface ClientMessage extends Message {
 
     static ProduceReply decode(ByteBuf in) {
       return new ProduceReply(in.readLong(), in.readLong());
+    }
+  }
+
+  /**
+   * Refuses a batch, because the leader does not know its producer and has forgotten batches above
+   * the request's minimum offset. This request stored nothing, but an earlier one may have.
+   *
+   * @param highWatermark the minimum offset for batches that cannot have been stored yet
+   */
+  record UnknownProducerReply(long highWatermark) implements ClientMessage {
+    @Override
+    public MessageType type() {
+      return MessageType.UNKNOWN_PRODUCER_REPLY;
+    }
+
+    @Override
+    public void encode(ByteBuf out) {
+      out.writeLong(highWatermark);
+    }
+
+    static UnknownProducerReply decode(ByteBuf in) {
+      return new UnknownProducerReply(in.readLong());
     }
   }
 

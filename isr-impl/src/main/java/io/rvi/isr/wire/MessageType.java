@@ -37,6 +37,8 @@ public enum MessageType {
   REASSIGN_REQUEST(26, ClientMessage.ReassignRequest::decode),
   /** {@link ClientMessage.TransferRequest}. */
   TRANSFER_REQUEST(28, ClientMessage.TransferRequest::decode),
+  /** {@link ClientMessage.UnknownProducerReply}. */
+  UNKNOWN_PRODUCER_REPLY(31, ClientMessage.UnknownProducerReply::decode),
   /** {@link ReplicaMessage.Fetch}. */
   FETCH(32, ReplicaMessage.Fetch::decode),
   /** {@link ReplicaMessage.FetchReply}. */
@@ -83,6 +85,7 @@ public enum MessageType {
           METADATA_REPLY,
           DESCRIBE_REPLY,
           PRODUCE_REPLY,
+          UNKNOWN_PRODUCER_REPLY,
           READ_REPLY,
           FETCH_REPLY ->
           true;

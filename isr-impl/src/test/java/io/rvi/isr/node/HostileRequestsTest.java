@@ -122,7 +122,7 @@ class HostileRequestsTest {
                   topic, partition, member, edge(random), edge(random), edge(random)));
       case 3 -> new ClientMessage.DescribeRequest(topic);
       case 4 -> new ReplicaMessage.LeaveRequest(member.node(), edge(random));
-      default -> new ClientMessage.ProduceRequest(topic, partition);
+      default -> new ClientMessage.ProduceRequest(topic, partition, 0);
     };
   }
 

@@ -135,7 +135,7 @@ class ReplicaFlushTest {
     ByteBuffer bytes = payload.nioBuffer();
     try {
       StoredBatch batch = new StoredBatch(bytes, 0, BatchBytes.checked(bytes, 0), false);
-      replica.produce(caller, batch, payload);
+      replica.produce(caller, batch, 0, payload);
     } catch (BatchException e) {
       throw new AssertionError(e);
     }

@@ -123,19 +123,31 @@ final class WireClient implements AutoCloseable {
   CompletableFuture<Answer> append(NodeId node, UUID topicId, int partition, String payload) {
     return ask(
         node,
-        new ClientMessage.ProduceRequest(topicId, partition),
+        new ClientMessage.ProduceRequest(topicId, partition, 0),
         Unpooled.wrappedBuffer(batch(payload)));
+  }
+
+  /** Sends a producer's first batch, which holds one record, to partition 0. */
+  CompletableFuture<Answer> appendFirst(NodeId node, UUID topicId, long producer, long offsetMin) {
+    return ask(
+        node,
+        new ClientMessage.ProduceRequest(topicId, 0, offsetMin),
+        Unpooled.wrappedBuffer(batch("of " + producer, producer)));
   }
 
   /** A batch of one record. */
   static ByteBuffer batch(String payload) {
+    return batch(payload, RecordBatch.NO_PRODUCER);
+  }
+
+  private static ByteBuffer batch(String payload, long producer) {
     byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
     ByteBuffer batch =
         ByteBuffer.allocate(
             BatchBytes.HEADER_BYTES + BatchBytes.RECORD_OVERHEAD_BYTES + bytes.length);
     BatchWriter writer = new BatchWriter(batch);
     writer.add(bytes);
-    writer.finish(RecordBatch.NO_PRODUCER, 0, 0);
+    writer.finish(producer, 0, 0);
     batch.flip();
     return batch;
   }

@@ -46,7 +46,8 @@ final class Messages {
         new ClientMessage.DescribeRequest(TOPIC),
         new ClientMessage.DescribeReply(
             List.of(new ReplicaReport(2, true, 9, 100, 103, List.of(1, 2)))),
-        new ClientMessage.ProduceRequest(TOPIC, 7),
+        new ClientMessage.ProduceRequest(TOPIC, 7, 41),
+        new ClientMessage.UnknownProducerReply(42),
         new ClientMessage.ProduceReply(1_000_000_000_000L, 12),
         new ClientMessage.ReadRequest(TOPIC, 7, 55, 1 << 20, Consistency.LINEARIZABLE, 500),
         new ClientMessage.ReadReply(3, 99),

@@ -5,6 +5,7 @@ import io.rvi.raft.storage.Snapshot.Batch;
 import io.rvi.raft.wire.AppendRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,13 @@ import java.util.UUID;
  *
  * <p>The table is bounded. It keeps the {@value #PRODUCERS_MAX} producers that appended most
  * recently, and for each of them only the unsettled batches. The producer's in-flight window limits
- * the number of those batches. If an evicted producer retries a batch that was already stored, the
- * batch is stored twice.
+ * the number of those batches.
+ *
+ * <p>An evicted producer looks like a new one. The table therefore accepts an unknown producer's
+ * batch only if no copy of it can be among the forgotten batches, which all lie below {@link
+ * #forgottenEnd}. A batch without an {@link AppendRequest#offsetMin} is never refused for that
+ * reason, so that logs of earlier releases keep their offsets. Nor does it count as forgotten,
+ * because their snapshots lack what it would take, and replicas would disagree.
  */
 final class ProducerTable {
   /**
@@ -41,13 +47,11 @@ final class ProducerTable {
    */
   static final int BATCHES_MAX = 1_024;
 
-  private final Map<UUID, Producer> producers =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<UUID, Producer> eldest) {
-          return size() > PRODUCERS_MAX;
-        }
-      };
+  /** The producers by id, least recently active first. */
+  private final Map<UUID, Producer> producers = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** The highest end offset of any evicted producer, or 0. It never decreases. */
+  private long forgottenEnd;
 
   /** The result of {@link #check}. */
   enum Verdict {
@@ -58,7 +62,9 @@ final class ProducerTable {
     /** The batch is out of sequence, because an earlier batch is neither stored nor settled. */
     OUT_OF_SEQUENCE,
     /** The batch was either stored or permanently dropped, and the table has no offset for it. */
-    SETTLED
+    SETTLED,
+    /** The producer is unknown, and the table may have forgotten a copy of this batch. */
+    UNKNOWN_PRODUCER
   }
 
   /**
@@ -66,7 +72,14 @@ final class ProducerTable {
    * below this batch's {@code floor}.
    */
   Verdict check(AppendRequest batch) {
-    Producer producer = producers.computeIfAbsent(batch.producer(), id -> new Producer());
+    Producer producer = producers.get(batch.producer());
+    // A row without a stored batch proves nothing, because it may have replaced an evicted one.
+    if ((producer == null || producer.next == 0) && mayHaveForgotten(batch)) {
+      return Verdict.UNKNOWN_PRODUCER;
+    }
+    if (producer == null) {
+      producer = add(batch.producer());
+    }
     producer.settle(batch.floor());
     if (batch.firstSequence() < producer.next) {
       return producer.find(batch.firstSequence()) < 0 ? Verdict.SETTLED : Verdict.DUPLICATE;
@@ -74,6 +87,21 @@ final class ProducerTable {
     return batch.firstSequence() <= Math.max(producer.next, batch.floor())
         ? Verdict.NEW
         : Verdict.OUT_OF_SEQUENCE;
+  }
+
+  private boolean mayHaveForgotten(AppendRequest batch) {
+    return batch.offsetMin() != AppendRequest.NO_OFFSET_MIN && batch.offsetMin() < forgottenEnd;
+  }
+
+  private Producer add(UUID id) {
+    if (producers.size() >= PRODUCERS_MAX) {
+      Iterator<Producer> eldest = producers.values().iterator();
+      forgottenEnd = Math.max(forgottenEnd, eldest.next().endOffset);
+      eldest.remove();
+    }
+    Producer producer = new Producer();
+    producers.put(id, producer);
+    return producer;
   }
 
   /**
@@ -88,6 +116,9 @@ final class ProducerTable {
       throw new IllegalStateException("a batch of a producer that was not checked first");
     }
     producer.next = batch.firstSequence() + batch.count();
+    if (batch.offsetMin() != AppendRequest.NO_OFFSET_MIN) {
+      producer.endOffset = baseOffset + batch.count();
+    }
     producer.unsettled.addLast(new Batch(batch.firstSequence(), producer.next, baseOffset));
     if (producer.unsettled.size() > BATCHES_MAX) {
       producer.unsettled.removeFirst();
@@ -105,19 +136,25 @@ final class ProducerTable {
     List<Snapshot.Producer> rows = new ArrayList<>();
     producers.forEach(
         (id, producer) ->
-            rows.add(new Snapshot.Producer(id, producer.next, List.copyOf(producer.unsettled))));
+            rows.add(new Snapshot.Producer(id, producer.next, producer.endOffset, List.copyOf(producer.unsettled))));
     return rows;
   }
 
+  long forgottenEnd() {
+    return forgottenEnd;
+  }
+
   /**
-   * Replaces the table's content with the output of {@link #rows}. The order of the rows determines
-   * which producers are evicted first.
+   * Replaces the table's content with a snapshot's. The order of the rows determines which
+   * producers are evicted first.
    */
-  void restore(List<Snapshot.Producer> rows) {
+  void restore(Snapshot snapshot) {
     producers.clear();
-    for (Snapshot.Producer row : rows) {
+    forgottenEnd = snapshot.forgottenEnd();
+    for (Snapshot.Producer row : snapshot.producers()) {
       Producer producer = new Producer();
       producer.next = row.next();
+      producer.endOffset = row.endOffset();
       producer.unsettled.addAll(row.unsettled());
       producers.put(row.id(), producer);
     }
@@ -132,6 +169,9 @@ final class ProducerTable {
   private static final class Producer {
     /** The next expected sequence number. It starts at 0 and never decreases. */
     long next;
+
+    /** The offset after the last stored batch that had a minimum offset, or 0. */
+    long endOffset;
 
     /** The batches that the producer may still retry, oldest first. */
     final ArrayDeque<Batch> unsettled = new ArrayDeque<>();

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * The replicated state of a partition: which batches in the log count as stored, and at which
- * offsets. A duplicate or out-of-sequence batch stays in the log, but takes no offsets.
+ * offsets. A duplicate or refused batch stays in the log, but takes no offsets.
  *
  * <p>One thread applies batches in log order, while other threads may look up offsets.
  */
@@ -35,6 +35,7 @@ public final class RecordOrder {
           new AppendReply(AppendReply.Verdict.STORED, producers.offsetOf(batch), term);
       case OUT_OF_SEQUENCE -> new AppendReply(AppendReply.Verdict.OUT_OF_SEQUENCE, -1, term);
       case SETTLED -> new AppendReply(AppendReply.Verdict.SETTLED, -1, term);
+      case UNKNOWN_PRODUCER -> new AppendReply(AppendReply.Verdict.UNKNOWN_PRODUCER, end(), term);
     };
   }
 
@@ -46,11 +47,15 @@ public final class RecordOrder {
   /** Skips ahead to the state in a snapshot. Call it on the thread that applies batches. */
   public void restore(Snapshot snapshot) {
     index.startAt(snapshot.startOffset());
-    producers.restore(snapshot.producers());
+    producers.restore(snapshot);
   }
 
   List<Snapshot.Producer> producers() {
     return producers.rows();
+  }
+
+  long forgottenEnd() {
+    return producers.forgottenEnd();
   }
 
   /** The map from offsets to log indexes. */

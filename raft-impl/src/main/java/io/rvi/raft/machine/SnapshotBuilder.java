@@ -80,6 +80,7 @@ final class SnapshotBuilder {
         records.end(),
         Objects.requireNonNull(configuration, "every log begins with a configuration"),
         List.copyOf(termStarts),
-        records.producers());
+        records.producers(),
+        records.forgottenEnd());
   }
 }

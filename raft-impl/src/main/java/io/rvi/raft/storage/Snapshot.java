@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The format is big-endian: the version (1 byte), the fields in the order below, and a CRC-32C
  * of all that. Each list and the configuration's protobuf are preceded by their size (4 bytes).
+ * Version 1 lacks {@code forgottenEnd} and each producer's {@code endOffset}, which are then 0.
  *
  * @param last the last deleted entry, which is committed
  * @param startOffset the offset of the first record after that entry
@@ -32,22 +33,25 @@ import org.jspecify.annotations.Nullable;
  *     part of a leader's history.
  * @param producers the producer table, which is used to deduplicate retried batches; the least
  *     recently active producer comes first
+ * @param forgottenEnd the highest {@code endOffset} of any producer that the table has evicted
  */
 public record Snapshot(
     TermIndex last,
     long startOffset,
     LogEntryProto configuration,
     List<TermIndex> termStarts,
-    List<Producer> producers) {
-  private static final byte VERSION = 1;
+    List<Producer> producers,
+    long forgottenEnd) {
+  private static final byte VERSION = 2;
 
   /**
    * A row of the producer table.
    *
    * @param next the next expected sequence number
+   * @param endOffset the offset after the last stored batch that had a minimum offset, or 0
    * @param unsettled the batches that the producer may still retry, oldest first
    */
-  public record Producer(UUID id, long next, List<Batch> unsettled) {}
+  public record Producer(UUID id, long next, long endOffset, List<Batch> unsettled) {}
 
   /** A stored batch. {@code endSequence} is exclusive. */
   public record Batch(long firstSequence, long endSequence, long baseOffset) {}
@@ -85,12 +89,14 @@ public record Snapshot(
       out.writeInt(producers.size());
       for (Producer producer : producers) {
         UUID id = producer.id();
-        write(out, id.getMostSignificantBits(), id.getLeastSignificantBits(), producer.next());
+        write(out, id.getMostSignificantBits(), id.getLeastSignificantBits());
+        write(out, producer.next(), producer.endOffset());
         out.writeInt(producer.unsettled().size());
         for (Batch batch : producer.unsettled()) {
           write(out, batch.firstSequence(), batch.endSequence(), batch.baseOffset());
         }
       }
+      out.writeLong(forgottenEnd);
       out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -99,7 +105,7 @@ public record Snapshot(
   }
 
   /**
-   * Parses the output of {@link #encode}.
+   * Parses the output of {@link #encode}, in this or an earlier version.
    *
    * @throws IOException if the bytes are anything else
    */
@@ -109,8 +115,9 @@ public record Snapshot(
       throw new IOException("its checksum is wrong");
     }
     ByteBuffer in = ByteBuffer.wrap(bytes, 0, end);
-    if (in.get() != VERSION) {
-      throw new IOException("it has version " + bytes[0] + ", which needs a later release");
+    byte version = in.get();
+    if (version < 1 || version > VERSION) {
+      throw new IOException("it has version " + version + ", which needs a later release");
     }
     try {
       TermIndex last = entry(in);
@@ -122,7 +129,8 @@ public record Snapshot(
           startOffset,
           LogEntryProto.parseFrom(configuration),
           list(in, () -> entry(in)),
-          list(in, () -> producer(in)));
+          list(in, () -> producer(in, version)),
+          version == 1 ? 0 : in.getLong());
     } catch (BufferUnderflowException e) {
       throw new IOException("it is incomplete", e);
     }
@@ -138,10 +146,11 @@ public record Snapshot(
     return TermIndex.valueOf(in.getLong(), in.getLong());
   }
 
-  private static Producer producer(ByteBuffer in) {
+  private static Producer producer(ByteBuffer in, byte version) {
     return new Producer(
         new UUID(in.getLong(), in.getLong()),
         in.getLong(),
+        version == 1 ? 0 : in.getLong(),
         list(in, () -> new Batch(in.getLong(), in.getLong(), in.getLong())));
   }
 

@@ -8,7 +8,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 /**
  * The result of applying a batch's log entry.
  *
- * @param baseOffset the offset of the batch's first record for {@link Verdict#STORED}, otherwise -1
+ * @param baseOffset the offset of the batch's first record for {@link Verdict#STORED}, the high watermark for {@link Verdict#UNKNOWN_PRODUCER}, and otherwise -1
  * @param epoch the term of the applied entry
  */
 public record AppendReply(Verdict verdict, long baseOffset, long epoch) {
@@ -27,7 +27,12 @@ public record AppendReply(Verdict verdict, long baseOffset, long epoch) {
      * The batch is already settled, which means that the producer has declared that it will not
      * send it again. If the batch was stored, its offsets are no longer known.
      */
-    SETTLED(3);
+    SETTLED(3),
+    /**
+     * This entry stored nothing, because the partition does not know the producer, and has
+     * forgotten batches above {@link AppendRequest#offsetMin}. An earlier copy may be among them.
+     */
+    UNKNOWN_PRODUCER(4);
 
     private final byte code;
 

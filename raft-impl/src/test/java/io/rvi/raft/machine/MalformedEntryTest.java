@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 final class MalformedEntryTest {
   private static final ByteString BATCH =
       AppendRequest.encode(
-          new UUID(1, 2), 0, 0, List.of("record".getBytes(StandardCharsets.UTF_8)));
+          new UUID(1, 2), 0, 0, 0, List.of("record".getBytes(StandardCharsets.UTF_8)));
 
   private final PartitionMachine partition = new PartitionMachine(new Host());
   private final CatalogMachine catalog =
@@ -45,6 +45,7 @@ final class MalformedEntryTest {
   void shouldRefuseABatchThatCannotBeReadBeforeItIsLogged() throws Exception {
     assertThat(start(partition, ByteString.copyFromUtf8("junk")).getException()).isNotNull();
     assertThat(start(partition, cutShort(BATCH)).getException()).isNotNull();
+    assertThat(start(partition, AppendRequest.withBounds(BATCH, 0, -1)).getException()).isNotNull();
     assertThat(start(partition, BATCH.concat(ByteString.copyFromUtf8("x"))).getException())
         .isNotNull();
 

@@ -50,20 +50,43 @@ final class ProducerTableTest {
   }
 
   @Test
-  void shouldForgetTheProducerThatAppendedLongestAgo() {
-    // given
-    AppendRequest first = batch(0, 0, 1);
-    table.check(first);
-    table.stored(first, 0);
+  void shouldForgetTheProducerThatAppendedLongestAgoAndRefuseWhatItMayHaveStored() {
+    // given a full table, which has forgotten nobody
+    store(batch(0, 0, 2), 0);
+    store(batch(2, 2, 1), 2);
+    for (int i = 1; i < ProducerTable.PRODUCERS_MAX; i++) {
+      store(firstOf(i, 0), 2 + i);
+    }
 
     // when
-    for (int i = 0; i < ProducerTable.PRODUCERS_MAX; i++) {
-      table.check(new AppendRequest(new UUID(9, i), 0, 0, 1, ByteString.EMPTY));
-    }
+    store(firstOf(0, 0), 2 + ProducerTable.PRODUCERS_MAX);
 
     // then
     assertThat(table.size()).isEqualTo(ProducerTable.PRODUCERS_MAX);
-    assertThat(table.check(first)).isEqualTo(ProducerTable.Verdict.NEW);
+    assertThat(table.check(batch(0, 0, 2))).isEqualTo(ProducerTable.Verdict.UNKNOWN_PRODUCER);
+    assertThat(table.check(batch(2, 2, 2, 1))).isEqualTo(ProducerTable.Verdict.UNKNOWN_PRODUCER);
+    assertThat(table.check(firstOf(1, 0))).isEqualTo(ProducerTable.Verdict.DUPLICATE);
+    assertThat(table.check(firstOf(-1, 3))).isEqualTo(ProducerTable.Verdict.NEW);
+  }
+
+  @Test
+  void shouldRefuseADelayedBatchOfAForgottenProducerThatHasReturned() {
+    // given
+    AppendRequest delayed = batch(0, 0, 1);
+    store(delayed, 0);
+    int end = 1;
+    while (end <= ProducerTable.PRODUCERS_MAX) {
+      store(firstOf(end, end), end);
+      end++;
+    }
+
+    // when the producer gets a row without a stored batch, then
+    assertThat(table.check(batch(2, 1, end, 1))).isEqualTo(ProducerTable.Verdict.OUT_OF_SEQUENCE);
+    assertThat(table.check(delayed)).isEqualTo(ProducerTable.Verdict.UNKNOWN_PRODUCER);
+
+    // when it stores a batch, then
+    store(batch(1, 1, end, 1), end);
+    assertThat(table.check(delayed)).isEqualTo(ProducerTable.Verdict.SETTLED);
   }
 
   /** The producer keeps resending its window, and the log holds reordered and repeated batches. */
@@ -113,6 +136,20 @@ final class ProducerTableTest {
   }
 
   private static AppendRequest batch(long first, long floor, int count) {
-    return new AppendRequest(PRODUCER, first, floor, count, ByteString.EMPTY);
+    return batch(first, floor, 0, count);
+  }
+
+  private static AppendRequest batch(long first, long floor, long offsetMin, int count) {
+    return new AppendRequest(PRODUCER, first, floor, offsetMin, count, ByteString.EMPTY);
+  }
+
+  /** The first batch of another producer. */
+  private static AppendRequest firstOf(int producer, long offsetMin) {
+    return new AppendRequest(new UUID(9, producer), 0, 0, offsetMin, 1, ByteString.EMPTY);
+  }
+
+  private void store(AppendRequest batch, long offset) {
+    assertThat(table.check(batch)).isEqualTo(ProducerTable.Verdict.NEW);
+    table.stored(batch, offset);
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.raft.machine;
 
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -28,20 +29,21 @@ import org.junit.jupiter.params.provider.ValueSource;
  * stable.
  */
 final class SnapshotTest {
-  private static final Snapshot SAMPLE =
-      new Snapshot(
-          TermIndex.valueOf(2, 9),
-          7,
-          configuration(2, 5),
-          List.of(TermIndex.valueOf(1, 0), TermIndex.valueOf(2, 5)),
-          List.of(new Snapshot.Producer(new UUID(3, 4), 7, List.of(new Snapshot.Batch(6, 7, 6)))));
+  private static final Snapshot SAMPLE = sample(7, 5);
 
-  /** {@link #SAMPLE} encoded in format version 1. Every later release must be able to read it. */
-  private static final String STORED =
+  /** A snapshot in format version 1. Every later release must be able to read it. */
+  private static final String VERSION_1 =
       "01000000000000000200000000000000090000000000000007000000060802100522000000000200"
           + "00000000000001000000000000000000000000000000020000000000000005000000010000000000"
           + "00000300000000000000040000000000000007000000010000000000000006000000000000000700"
           + "0000000000000629518586";
+
+  /** {@link #SAMPLE} in format version 2. */
+  private static final String VERSION_2 =
+      "02000000000000000200000000000000090000000000000007000000060802100522000000000200"
+          + "00000000000001000000000000000000000000000000020000000000000005000000010000000000"
+          + "00000300000000000000040000000000000007000000000000000700000001000000000000000600"
+          + "0000000000000700000000000000060000000000000005046a7592";
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
@@ -95,9 +97,53 @@ final class SnapshotTest {
   }
 
   @Test
-  void shouldReadAndWriteVersion1() throws IOException {
-    assertThat(HexFormat.of().formatHex(SAMPLE.encode())).isEqualTo(STORED);
-    assertThat(Snapshot.parse(HexFormat.of().parseHex(STORED))).isEqualTo(SAMPLE);
+  void shouldReadVersion1() throws IOException {
+    assertThat(Snapshot.parse(HexFormat.of().parseHex(VERSION_1))).isEqualTo(sample(0, 0));
+  }
+
+  @Test
+  void shouldReadAndWriteVersion2() throws IOException {
+    assertThat(HexFormat.of().formatHex(SAMPLE.encode())).isEqualTo(VERSION_2);
+    assertThat(Snapshot.parse(HexFormat.of().parseHex(VERSION_2))).isEqualTo(SAMPLE);
+  }
+
+  /** One replica has the whole log, and the other restarts from a snapshot after every phase. */
+  @Test
+  void shouldForgetTheSameProducersAsAReplicaThatHasAppliedTheWholeLog() throws IOException {
+    int many = ProducerTable.PRODUCERS_MAX;
+    Replicas replicas = new Replicas();
+
+    // An earlier release stored the retry of a forgotten producer again, and so must its replay.
+    for (int producer = 0; producer <= many; producer++) {
+      replicas.apply(version1(producer));
+    }
+    replicas.restart();
+    assertThat(replicas.apply(version1(0))).isEqualTo(stored(many + 1));
+    assertThat(replicas.restart().forgottenEnd()).as("which version 1 cannot hold").isZero();
+
+    // New producers evict the old ones, and then each other.
+    long first = many + 2;
+    for (int i = 0; i < many; i++) {
+      assertThat(replicas.apply(version2(many + 1 + i, 0))).isEqualTo(stored(first + i));
+    }
+    replicas.restart();
+    assertThat(replicas.apply(version2(-1, 0))).isEqualTo(stored(first + many));
+    long end = first + many + 1;
+    AppendReply refusal = new AppendReply(AppendReply.Verdict.UNKNOWN_PRODUCER, end, 1);
+    assertThat(replicas.apply(version2(many + 1, first))).isEqualTo(refusal);
+    replicas.restart();
+    assertThat(replicas.apply(version2(many + 1, first))).isEqualTo(refusal);
+    assertThat(replicas.apply(version2(-2, first + 1))).isEqualTo(stored(end));
+  }
+
+  @Test
+  void shouldReadTheRecordsOfBatchesOfBothVersions() {
+    ByteString body = ByteString.fromHex("000000012a");
+
+    assertThat(AppendRequest.parse(version1(5)))
+        .isEqualTo(new AppendRequest(new UUID(0, 5), 0, 0, AppendRequest.NO_OFFSET_MIN, 1, body));
+    assertThat(AppendRequest.parse(version2(5, 6)))
+        .isEqualTo(new AppendRequest(new UUID(0, 5), 0, 0, 6, 1, body));
   }
 
   @Test
@@ -120,25 +166,84 @@ final class SnapshotTest {
     assertThat(ReadReply.parse(refusal.encode())).isEqualTo(refusal);
   }
 
+  /** Two replicas that must give the same replies, although only one has the whole log. */
+  private static final class Replicas {
+    private final RecordOrder whole = new RecordOrder();
+    private RecordOrder restarted = new RecordOrder();
+    private SnapshotBuilder builder = new SnapshotBuilder(Optional.empty());
+    private long index;
+
+    Replicas() {
+      builder.add(configuration(1, index));
+    }
+
+    AppendReply apply(ByteString content) {
+      builder.add(entry(1, ++index, content));
+      AppendReply reply = whole.apply(AppendRequest.parse(content), 1, index);
+      assertThat(restarted.apply(AppendRequest.parse(content), 1, index)).isEqualTo(reply);
+      return reply;
+    }
+
+    Snapshot restart() throws IOException {
+      Snapshot snapshot = Snapshot.parse(builder.build().encode());
+      builder = new SnapshotBuilder(Optional.of(snapshot));
+      restarted = new RecordOrder();
+      restarted.restore(snapshot);
+      return snapshot;
+    }
+  }
+
+  private static Snapshot sample(long endOffset, long forgottenEnd) {
+    List<Snapshot.Batch> unsettled = List.of(new Snapshot.Batch(6, 7, 6));
+    return new Snapshot(
+        TermIndex.valueOf(2, 9),
+        7,
+        configuration(2, 5),
+        List.of(TermIndex.valueOf(1, 0), TermIndex.valueOf(2, 5)),
+        List.of(new Snapshot.Producer(new UUID(3, 4), 7, endOffset, unsettled)),
+        forgottenEnd);
+  }
+
+  /** A producer's first batch as earlier releases stored it. Its record is the byte 42. */
+  private static ByteString version1(long producer) {
+    return ByteString.fromHex("01%016x%016x%032x00000001000000012a".formatted(0, producer, 0));
+  }
+
+  /** The same batch in format version 2. */
+  private static ByteString version2(long producer, long offsetMin) {
+    return ByteString.fromHex(
+        "02%016x%016x%032x%016x00000001000000012a".formatted(0, producer, 0, offsetMin));
+  }
+
+  private static AppendReply stored(long offset) {
+    return new AppendReply(AppendReply.Verdict.STORED, offset, 1);
+  }
+
   private static AppendRequest batch(int producer, long first, int count) {
     return AppendRequest.parse(
         AppendRequest.encode(
             new UUID(0, producer),
             first,
             Math.max(0, first - 4),
+            0,
             Collections.nCopies(count, new byte[0])));
   }
 
   private static LogEntryProto entry(long term, long index, AppendRequest batch) {
+    return entry(
+        term,
+        index,
+        AppendRequest.encode(
+            batch.producer(),
+            batch.firstSequence(),
+            batch.floor(),
+            batch.offsetMin(),
+            Collections.nCopies(batch.count(), new byte[0])));
+  }
+
+  private static LogEntryProto entry(long term, long index, ByteString content) {
     LogEntryProto.Builder entry = LogEntryProto.newBuilder().setTerm(term).setIndex(index);
-    entry
-        .getStateMachineLogEntryBuilder()
-        .setLogData(
-            AppendRequest.encode(
-                batch.producer(),
-                batch.firstSequence(),
-                batch.floor(),
-                Collections.nCopies(batch.count(), new byte[0])));
+    entry.getStateMachineLogEntryBuilder().setLogData(content);
     return entry.build();
   }
 

@@ -45,7 +45,7 @@ final class UnappliedRecordsTest {
         records == 0
             ? ByteString.EMPTY
             : AppendRequest.encode(
-                new UUID(0, 1), 0, 0, Collections.nCopies(records, new byte[] {1}));
+                new UUID(0, 1), 0, 0, 0, Collections.nCopies(records, new byte[] {1}));
     entries.add(
         LogEntryProto.newBuilder()
             .setTerm(term)

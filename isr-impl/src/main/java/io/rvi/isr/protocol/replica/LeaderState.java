@@ -114,9 +114,10 @@ final class LeaderState {
       PendingAppends.fail(produce.requestId(), refusal, out);
       return;
     }
-    ProducerState.Verdict verdict = log.producers().judge(produce.batch());
+    ProducerState.Verdict verdict = log.producers().judge(produce.batch(), produce.offsetMin());
     if (verdict instanceof ProducerState.Verdict.Refused refused) {
-      PendingAppends.fail(produce.requestId(), refused.error(), out);
+      long offset = refused.error() == ProduceError.UNKNOWN_PRODUCER ? log.highWatermark() : -1;
+      out.add(new ReplicaEffect.AnswerProduce(produce.requestId(), refused.error(), offset, -1));
     } else if (verdict instanceof ProducerState.Verdict.Duplicate duplicate) {
       appends.addRetried(produce, duplicate.baseOffset());
     } else {

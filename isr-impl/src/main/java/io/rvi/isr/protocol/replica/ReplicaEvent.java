@@ -42,9 +42,10 @@ public sealed interface ReplicaEvent {
    * A client's append. The response is a {@link ReplicaEffect.AnswerProduce}.
    *
    * @param batch a batch that has no offset or epoch yet
+   * @param offsetMin the lowest offset at which any attempt can have stored the batch
    * @param deadlineMs when to stop waiting for the commit, on the same clock as {@code nowMs}
    */
-  record Produce(long requestId, RecordBatch batch, long deadlineMs) implements ReplicaEvent {}
+  record Produce(long requestId, RecordBatch batch, long offsetMin, long deadlineMs) implements ReplicaEvent {}
 
   /**
    * A follower's fetch. The response is a {@link ReplicaEffect.AnswerFetch}, which may be delayed.

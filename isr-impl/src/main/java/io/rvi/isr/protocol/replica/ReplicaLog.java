@@ -233,7 +233,7 @@ final class ReplicaLog {
     if (position.epoch() != EpochHistory.NO_EPOCH) {
       epochs.assign(position.epoch(), start - 1);
     }
-    producers.truncateTo(0);
+    producers.restartAt(start);
     highWatermark = start;
     durableOffset = start;
     flushGeneration++;

@@ -139,7 +139,7 @@ final class Driver {
   }
 
   Driver produce(long requestId, RecordBatch batch) {
-    return turn(new ReplicaEvent.Produce(requestId, batch, nowMs + 5_000));
+    return turn(new ReplicaEvent.Produce(requestId, batch, 0, nowMs + 5_000));
   }
 
   Driver pass(long ms) {

@@ -71,8 +71,8 @@ final class LeaderTest {
     assertThat(leader.all(ReplicaEffect.AnswerFetch.class)).isEmpty();
 
     leader.turn(
-        new ReplicaEvent.Produce(1, batch(7, 0, 1), 99_999),
-        new ReplicaEvent.Produce(2, batch(7, 1, 1), 99_999));
+        new ReplicaEvent.Produce(1, batch(7, 0, 1), 0, 99_999),
+        new ReplicaEvent.Produce(2, batch(7, 1, 1), 0, 99_999));
 
     assertThat(leader.only(ReplicaEffect.AnswerFetch.class).upToOffset()).isEqualTo(2);
   }
@@ -206,14 +206,14 @@ final class LeaderTest {
   void shouldAskForOneFsyncAtATimeInGroupAndOneEachInEach() {
     Driver group = new Driver(M1, config(1, Flush.GROUP)).lead(1, M1);
     group.turn(
-        new ReplicaEvent.Produce(1, batch(7, 0, 1), 99_999),
-        new ReplicaEvent.Produce(2, batch(7, 1, 1), 99_999));
+        new ReplicaEvent.Produce(1, batch(7, 0, 1), 0, 99_999),
+        new ReplicaEvent.Produce(2, batch(7, 1, 1), 0, 99_999));
     assertThat(group.all(ReplicaEffect.Flush.class)).hasSize(1);
 
     Driver each = new Driver(M1, config(1, Flush.EACH)).lead(1, M1);
     each.turn(
-        new ReplicaEvent.Produce(1, batch(7, 0, 1), 99_999),
-        new ReplicaEvent.Produce(2, batch(7, 1, 1), 99_999));
+        new ReplicaEvent.Produce(1, batch(7, 0, 1), 0, 99_999),
+        new ReplicaEvent.Produce(2, batch(7, 1, 1), 0, 99_999));
     assertThat(each.all(ReplicaEffect.Flush.class)).hasSize(2);
   }
 

@@ -142,17 +142,20 @@ final class LogStartTest {
   }
 
   @Test
-  void shouldTakeAProducerThatItHasForgottenOnlyFromTheBeginningOfAnEpoch() {
+  void shouldTakeAProducerThatItHasForgottenOnlyWithANewEpochAndABatchThatItCannotHave() {
     // given a new leader whose log starts after all the records of producer 7
     Driver follower = following(RecoveredLog.empty(CONFIG));
     exchange(leader().turn(new ReplicaEvent.RecordsExpired(5)), follower);
     follower.lead(5, M2);
 
     // when, then
-    follower.produce(1, batch(7, 3, 1));
+    follower.produce(1, batch(7, 0, 1));
+    assertThat(follower.only(ReplicaEffect.AnswerProduce.class))
+        .isEqualTo(new ReplicaEffect.AnswerProduce(1, ProduceError.UNKNOWN_PRODUCER, 5, -1));
+    follower.turn(new ReplicaEvent.Produce(2, batch(7, 3, 1), 5, 99_999));
     assertThat(follower.only(ReplicaEffect.AnswerProduce.class).error())
         .isEqualTo(ProduceError.OUT_OF_ORDER_SEQUENCE);
-    follower.produce(2, batch(7, 0, 1));
+    follower.turn(new ReplicaEvent.Produce(3, batch(7, 0, 1), 5, 99_999));
     assertThat(follower.only(ReplicaEffect.AnswerProduce.class).baseOffset()).isEqualTo(5);
   }
 }
