@@ -1,5 +1,7 @@
 package io.rvi.raft;
 
+import java.nio.charset.StandardCharsets;
+import java.util.zip.CRC32C;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -87,16 +89,21 @@ final class MetadataDamageTest {
     assertRefused(Files.writeString(home.resolve("groups.list"), "created catalog n3\n"));
   }
 
-  @Test
-  void shouldOpenVersion1FilesAndAddChecksums() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void shouldOpenAndUpgradeFilesOfEarlierVersions(int version) throws Exception {
     List<Path> files = Stream.of("groups.list", "identity", "nodes").map(home::resolve).toList();
     for (Path file : Stream.concat(files.stream(), marks().stream()).toList()) {
-      Files.writeString(file, Files.readString(file).replaceFirst("rvi-raft .*\n", ""));
+      String content = Files.readString(file).replaceFirst("rvi-raft .*\n", "");
+      CRC32C checksum = new CRC32C();
+      checksum.update(content.getBytes(StandardCharsets.UTF_8));
+      String header = "rvi-raft 2 crc32c=" + Long.toHexString(checksum.getValue()) + "\n";
+      Files.writeString(file, version == 1 ? content : header + content);
     }
 
     assertServes();
 
-    assertThat(files).allSatisfy(file -> assertThat(file).content().startsWith("rvi-raft 2 "));
+    assertThat(files).allSatisfy(file -> assertThat(file).content().startsWith("rvi-raft 3 "));
   }
 
   private void assertRefused(Path file) {

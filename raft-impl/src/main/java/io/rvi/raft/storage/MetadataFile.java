@@ -11,15 +11,21 @@ import java.util.zip.CRC32C;
 /**
  * The small text files that a node keeps beside Ratis's files.
  *
- * <p>A file in format version 2 starts with a header line that holds the version and the CRC-32C of
- * the remaining content. A version 1 file has no header. A damaged header is not a valid line of
- * content, so a damaged version 2 file cannot be mistaken for version 1.
+ * <p>A file starts with a header line that holds the format version, and the CRC-32C of that version
+ * and the remaining content. In version 2 the checksum covers only the content, and a version 1
+ * file has no header. A damaged header is not a valid line of content, so a damaged file cannot be
+ * mistaken for version 1.
+ *
+ * <p>Version 3 keeps earlier releases out of the directory. They would take its batches for
+ * malformed entries, and skip their records without an error.
  */
 public enum MetadataFile {
   IDENTITY("raft .+ n\\d+"),
   NODES("n\\d+( n\\d+)*"),
   GROUPS("(planned|created|leaving) (catalog|\\S+/\\d{1,9}) [n\\d,]*"),
   MARK("\\d{1,18}");
+
+  private static final int VERSION = 3;
 
   private final Pattern line;
 
@@ -40,11 +46,11 @@ public enum MetadataFile {
     this.line = Pattern.compile(line);
   }
 
-  /** The verified content of a file of either version, without the header. */
+  /** The verified content of a file of any version, without the header. */
   String read(Path file) throws IOException {
     String text = text(file);
     String content = text.substring(text.indexOf('\n') + 1);
-    if (text.startsWith(header(content))) {
+    if (text.startsWith(header(VERSION, content)) || text.startsWith(header(2, content))) {
       return content;
     }
     if (text.endsWith("\n") && text.lines().allMatch(line.asMatchPredicate())) {
@@ -55,13 +61,12 @@ public enum MetadataFile {
   }
 
   /**
-   * Rewrites a version 1 file as version 2. Does nothing if the file is missing or already has
-   * version 2.
+   * Rewrites a file of an earlier version. Does nothing if the file is missing.
    */
   void upgrade(Path file) throws IOException {
     if (Files.exists(file)) {
       String content = read(file);
-      if (content.equals(text(file))) {
+      if (!text(file).startsWith(header(VERSION, content))) {
         replace(file, content);
       }
     }
@@ -69,7 +74,7 @@ public enum MetadataFile {
 
   /** Writes a file durably. A crash leaves either the old or the new content. */
   static void replace(Path file, String content) throws IOException {
-    DurableFiles.replace(file, (header(content) + content).getBytes(StandardCharsets.UTF_8));
+    DurableFiles.replace(file, (header(VERSION, content) + content).getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -80,9 +85,9 @@ public enum MetadataFile {
     return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
   }
 
-  private static String header(String content) {
+  private static String header(int version, String content) {
     CRC32C checksum = new CRC32C();
-    checksum.update(content.getBytes(StandardCharsets.UTF_8));
-    return "rvi-raft 2 crc32c=" + Long.toHexString(checksum.getValue()) + "\n";
+    checksum.update((version == 2 ? content : version + content).getBytes(StandardCharsets.UTF_8));
+    return "rvi-raft " + version + " crc32c=" + Long.toHexString(checksum.getValue()) + "\n";
   }
 }

@@ -130,7 +130,7 @@ public final class NodeDirectory implements AutoCloseable {
   }
 
   /**
-   * Adds checksums to version 1 files. Call this only after the node has opened its groups from
+   * Rewrites files of earlier versions. Call this only after the node has opened its groups from
    * those files, so that damaged content never gets a valid checksum.
    */
   public void upgrade() throws StartException {
