@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A TCP relay on loopback, through which the other nodes reach one node. */
@@ -32,6 +33,7 @@ final class Relay implements AutoCloseable {
   private final AtomicLong bytes = new AtomicLong();
   private volatile @Nullable Endpoint upstream;
   private volatile ServerSocket listener;
+  private volatile boolean answersLost;
   private volatile long bytesPerSecond = Long.MAX_VALUE;
 
   Relay(NodeId target) throws IOException {
@@ -97,7 +99,13 @@ final class Relay implements AutoCloseable {
     listener.close();
   }
 
+  /** Drops the target's responses until {@link #heal}, but still forwards requests. */
+  void loseAnswers() {
+    answersLost = true;
+  }
+
   void heal() throws IOException {
+    answersLost = false;
     listener = bind();
   }
 
@@ -127,20 +135,20 @@ final class Relay implements AutoCloseable {
     try (from;
         to) {
       to.connect(new InetSocketAddress(node.host(), node.port()));
-      threads.execute(() -> copy(origin, to, from));
-      copy(origin, from, to);
+      threads.execute(() -> copy(origin, to, from, () -> answersLost));
+      copy(origin, from, to, () -> false);
     } catch (IOException nodeIsDown) {
       // The connecting node sees its connection close.
     }
   }
 
-  private void copy(ServerSocket origin, Socket from, Socket to) {
+  private void copy(ServerSocket origin, Socket from, Socket to, BooleanSupplier isLost) {
     byte[] buffer = new byte[16 << 10];
     try (to) {
       to.setTcpNoDelay(true);
       for (int n; (n = from.getInputStream().read(buffer)) >= 0; ) {
         LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(n) / bytesPerSecond);
-        if (!origin.isClosed()) {
+        if (!origin.isClosed() && !isLost.getAsBoolean()) {
           bytes.addAndGet(n);
           to.getOutputStream().write(buffer, 0, n);
         }

@@ -186,7 +186,9 @@ final class HostedReplica implements LogListener {
   /** Queues a client's append. Retains {@code bytes}, which backs the batch. */
   void produce(RequestContext caller, StoredBatch batch, long offsetMin, ByteBuf bytes) {
     long deadlineMs = deadlineMs();
-    queue(new ReplicaEvent.Produce(executor.expect(caller), batch, offsetMin, deadlineMs), bytes.retain());
+    queue(
+        new ReplicaEvent.Produce(executor.expect(caller), batch, offsetMin, deadlineMs),
+        bytes.retain());
   }
 
   void read(RequestContext caller, ReadRequest request) {

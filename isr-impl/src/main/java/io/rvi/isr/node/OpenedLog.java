@@ -28,9 +28,9 @@ final class OpenedLog implements LogListener {
   private static final int SCAN_BYTES = 1 << 20;
 
   /**
-   * How much of the log's tail is scanned to rebuild the deduplication state. A retry of an older batch
-   * ends with an unknown outcome. At 25 MB/s, a partition receives less than 256 MiB
-   * within the default request deadline. Reading 256 MiB takes under a second.
+   * How much of the log's tail is scanned to rebuild the deduplication state. A retry of an older
+   * batch ends with an unknown outcome. At 25 MB/s, a partition receives less than 256 MiB within
+   * the default request deadline. Reading 256 MiB takes under a second.
    */
   private static final long PRODUCER_BYTES = 256L << 20;
 

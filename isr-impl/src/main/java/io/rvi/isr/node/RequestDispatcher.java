@@ -134,7 +134,8 @@ final class RequestDispatcher implements RequestHandler {
             WireError.RECORD_TOO_LARGE,
             "a record of " + largest + " bytes is larger than record.bytes.max " + recordBytesMax);
       } else {
-        replica.produce(caller, new StoredBatch(bytes, at, header, false), request.offsetMin(), payload);
+        replica.produce(
+            caller, new StoredBatch(bytes, at, header, false), request.offsetMin(), payload);
       }
     } catch (BatchException e) {
       refuse(caller, WireError.CORRUPT_BATCH, "the payload is not a batch: " + e.fault().words());

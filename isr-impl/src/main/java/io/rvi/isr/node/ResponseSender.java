@@ -180,7 +180,8 @@ final class ResponseSender {
 
   private static WireError errorOf(ProduceError error) {
     return switch (error) {
-      case NONE, UNKNOWN_PRODUCER -> throw new IllegalArgumentException(error + " has its own reply");
+      case NONE, UNKNOWN_PRODUCER ->
+          throw new IllegalArgumentException(error + " has its own reply");
       case NOT_LEADER -> WireError.NOT_LEADER;
       case NOT_ENOUGH_REPLICAS -> WireError.NOT_ENOUGH_REPLICAS;
       case OVERLOADED -> WireError.OVERLOADED;

@@ -130,7 +130,8 @@ public sealed interface ReplicaEffect {
    * Responds to a client's append.
    *
    * @param error {@code NONE} if the batch is committed
-   * @param baseOffset the offset of the batch's first record, the high watermark for {@code UNKNOWN_PRODUCER}, or -1 on any other error
+   * @param baseOffset the offset of the batch's first record, the high watermark for {@code
+   *     UNKNOWN_PRODUCER}, or -1 on any other error
    * @param epoch the acknowledging leader's epoch, or -1 on error
    */
   record AnswerProduce(long requestId, ProduceError error, long baseOffset, long epoch)

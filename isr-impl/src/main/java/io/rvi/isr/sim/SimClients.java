@@ -193,7 +193,11 @@ final class SimClients {
         .send(
             SimNetwork.CLIENTS,
             to.id(),
-            () -> arrive(to, id, number -> new ReplicaEvent.Produce(number, batch, offsetMin, deadlineMs)),
+            () ->
+                arrive(
+                    to,
+                    id,
+                    number -> new ReplicaEvent.Produce(number, batch, offsetMin, deadlineMs)),
             () -> {});
     world.after(REQUEST_TIMEOUT_MS + world.random().below(20), () -> retry(id));
   }
@@ -235,8 +239,7 @@ final class SimClients {
       from.partition().acknowledged(attempt.batch, answer.baseOffset());
     } else if (cluster.config().uncleanElection() && forgets(answer.error())) {
       attempt.producer.beginAnew(answer);
-    } else if (isForgotten(answer.error())
-        && attempt.producer.open.contains(attempt.batch)) {
+    } else if (isForgotten(answer.error()) && attempt.producer.open.contains(attempt.batch)) {
       throw new InvariantViolation(
           "G13 NoDuplicates", from.id() + " has forgotten " + attempt.batch);
     }

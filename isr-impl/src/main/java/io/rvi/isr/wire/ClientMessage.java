@@ -206,7 +206,8 @@ public sealed interface ClientMessage extends Message {
 
   /**
    * Appends the batch in the frame's payload. The reply is a {@link ProduceReply} once the batch is
-   * committed, an {@link UnknownProducerReply}, or a failure whose error code says whether the batch may have been stored.
+   * committed, an {@link UnknownProducerReply}, or a failure whose error code says whether the
+   * batch may have been stored.
    *
    * @param offsetMin the lowest offset at which any attempt can have stored the batch. It is a high
    *     watermark that the producer knew before its first attempt, or 0. The producer may raise it

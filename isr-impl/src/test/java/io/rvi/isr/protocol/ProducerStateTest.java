@@ -24,7 +24,8 @@ final class ProducerStateTest {
     producers.append(batch(7, 0, 3), 10, 0);
     producers.append(batch(7, 3, 1), 13, 0);
 
-    assertThat(producers.judge(batch(7, 0, 3), 0)).isEqualTo(new ProducerState.Verdict.Duplicate(10));
+    assertThat(producers.judge(batch(7, 0, 3), 0))
+        .isEqualTo(new ProducerState.Verdict.Duplicate(10));
   }
 
   @Test
@@ -57,7 +58,8 @@ final class ProducerStateTest {
     producers.truncateTo(1);
 
     // then the committed batch is still a duplicate, and the next one is new
-    assertThat(producers.judge(batch(7, 0, 1), 0)).isEqualTo(new ProducerState.Verdict.Duplicate(0));
+    assertThat(producers.judge(batch(7, 0, 1), 0))
+        .isEqualTo(new ProducerState.Verdict.Duplicate(0));
     assertThat(producers.judge(batch(7, 1, 1), 0)).isInstanceOf(ProducerState.Verdict.Fresh.class);
   }
 

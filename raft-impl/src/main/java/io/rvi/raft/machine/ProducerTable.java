@@ -136,7 +136,9 @@ final class ProducerTable {
     List<Snapshot.Producer> rows = new ArrayList<>();
     producers.forEach(
         (id, producer) ->
-            rows.add(new Snapshot.Producer(id, producer.next, producer.endOffset, List.copyOf(producer.unsettled))));
+            rows.add(
+                new Snapshot.Producer(
+                    id, producer.next, producer.endOffset, List.copyOf(producer.unsettled))));
     return rows;
   }
 

@@ -11,10 +11,10 @@ import java.util.zip.CRC32C;
 /**
  * The small text files that a node keeps beside Ratis's files.
  *
- * <p>A file starts with a header line that holds the format version, and the CRC-32C of that version
- * and the remaining content. In version 2 the checksum covers only the content, and a version 1
- * file has no header. A damaged header is not a valid line of content, so a damaged file cannot be
- * mistaken for version 1.
+ * <p>A file starts with a header line that holds the format version, and the CRC-32C of that
+ * version and the remaining content. In version 2 the checksum covers only the content, and a
+ * version 1 file has no header. A damaged header is not a valid line of content, so a damaged file
+ * cannot be mistaken for version 1.
  *
  * <p>Version 3 keeps earlier releases out of the directory. They would take its batches for
  * malformed entries, and skip their records without an error.
@@ -60,9 +60,7 @@ public enum MetadataFile {
         file, "is damaged, or was written by a later release (no valid checksum)");
   }
 
-  /**
-   * Rewrites a file of an earlier version. Does nothing if the file is missing.
-   */
+  /** Rewrites a file of an earlier version. Does nothing if the file is missing. */
   void upgrade(Path file) throws IOException {
     if (Files.exists(file)) {
       String content = read(file);
@@ -74,7 +72,8 @@ public enum MetadataFile {
 
   /** Writes a file durably. A crash leaves either the old or the new content. */
   static void replace(Path file, String content) throws IOException {
-    DurableFiles.replace(file, (header(VERSION, content) + content).getBytes(StandardCharsets.UTF_8));
+    DurableFiles.replace(
+        file, (header(VERSION, content) + content).getBytes(StandardCharsets.UTF_8));
   }
 
   /**

@@ -8,7 +8,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 /**
  * The result of applying a batch's log entry.
  *
- * @param baseOffset the offset of the batch's first record for {@link Verdict#STORED}, the high watermark for {@link Verdict#UNKNOWN_PRODUCER}, and otherwise -1
+ * @param baseOffset the offset of the batch's first record for {@link Verdict#STORED}, the high
+ *     watermark for {@link Verdict#UNKNOWN_PRODUCER}, and otherwise -1
  * @param epoch the term of the applied entry
  */
 public record AppendReply(Verdict verdict, long baseOffset, long epoch) {

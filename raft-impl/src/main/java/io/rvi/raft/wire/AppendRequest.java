@@ -21,8 +21,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  *     <= firstSequence}. All lower sequence numbers are <em>settled</em>: the producer will never
  *     send them again, whether or not they were stored.
  * @param offsetMin the lowest offset at which any attempt can have stored this batch, or {@link
- *     #NO_OFFSET_MIN}. It is a high watermark that the producer knew before its first attempt, or 0.
- *     The producer may raise it only once every attempt has been refused.
+ *     #NO_OFFSET_MIN}. It is a high watermark that the producer knew before its first attempt, or
+ *     0. The producer may raise it only once every attempt has been refused.
  * @param count the number of records, at least 1
  * @param body the records' lengths and payloads
  */
@@ -124,8 +124,7 @@ public record AppendRequest(
       }
       ByteString body = bytes.substring(bytes.size() - in.remaining());
       requireRecords(in, count);
-      return new AppendRequest(
-          producer, firstSequence, floor, offsetMin, count, body);
+      return new AppendRequest(producer, firstSequence, floor, offsetMin, count, body);
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("a batch cut short at " + bytes.size() + " bytes", e);
     }

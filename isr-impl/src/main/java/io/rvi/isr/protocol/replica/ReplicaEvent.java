@@ -45,7 +45,8 @@ public sealed interface ReplicaEvent {
    * @param offsetMin the lowest offset at which any attempt can have stored the batch
    * @param deadlineMs when to stop waiting for the commit, on the same clock as {@code nowMs}
    */
-  record Produce(long requestId, RecordBatch batch, long offsetMin, long deadlineMs) implements ReplicaEvent {}
+  record Produce(long requestId, RecordBatch batch, long offsetMin, long deadlineMs)
+      implements ReplicaEvent {}
 
   /**
    * A follower's fetch. The response is a {@link ReplicaEffect.AnswerFetch}, which may be delayed.
