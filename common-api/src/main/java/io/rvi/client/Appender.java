@@ -48,6 +48,9 @@ public final class Appender {
   /** Whether the next resend must start a new sequence. Implies that there is a setback. */
   private boolean sequenceBroken;
 
+  /** The committed offset that a leader reported last, or 0. Nothing is ever stored below it. */
+  private long committedEnd;
+
   private boolean resendPlanned;
   private boolean tickPlanned;
   private boolean lingerPlanned;
@@ -206,7 +209,8 @@ public final class Appender {
     }
     OutgoingBatch batch;
     try {
-      batch = new OutgoingBatch(appends, payloadBytes, route.encode(payloads), nowNanos);
+      batch =
+          new OutgoingBatch(appends, payloadBytes, route.encode(payloads, committedEnd), nowNanos);
     } catch (OutOfMemoryError e) {
       budget.give(appends.size(), payloadBytes);
       LogException failure = unsent(ErrorCode.OVERLOADED, "no memory for a batch; " + e);
@@ -221,7 +225,7 @@ public final class Appender {
     at.setInFlight(place);
     Attempt attempt = new Attempt(this, batch, nowNanos, place, pace.latestNanos());
     try {
-      batch.send(attempt);
+      batch.send(attempt, committedEnd);
     } catch (OutOfMemoryError e) { // An attempt that never ended would block every resend.
       attempt.retry(Attempt.Stored.MAYBE, ErrorCode.OVERLOADED, "no memory for a request; " + e);
     }
@@ -243,6 +247,7 @@ public final class Appender {
       share.setInFlight(window.size());
     }
     backoff.reset();
+    committedEnd = baseOffset + attempt.batch.count();
     attempt.batch.release(budget);
     attempt.batch.complete(baseOffset, epoch);
     proceed();
@@ -261,6 +266,10 @@ public final class Appender {
     drop(batch, code, reason);
     backoff.reset(); // The leader has answered, and the next batch need not wait long for it.
     recover(ErrorCode.DEADLINE_EXCEEDED, "an earlier batch failed: " + reason);
+  }
+
+  void committedUpTo(long highWatermark) {
+    committedEnd = highWatermark;
   }
 
   void breakSequence() {

@@ -4,7 +4,7 @@ import io.rvi.api.ErrorCode;
 
 /**
  * One sending of a batch. The backend ends it with one call to {@link #committed}, {@link #retry},
- * {@link #retryInNewSequence} or {@link #giveUp}.
+ * {@link #retryInNewSequence}, {@link #unknownProducer} or {@link #giveUp}.
  */
 public final class Attempt {
   /** Whether a failed attempt has stored its batch, or still may. */
@@ -36,6 +36,14 @@ public final class Attempt {
     return batch.mayBeStored();
   }
 
+  /**
+   * The lowest offset at which this or any other attempt can store the batch. A leader that does
+   * not know the producer may accept the batch only if it has forgotten nothing from there on.
+   */
+  public long offsetMin() {
+    return batch.offsetMin();
+  }
+
   /** Whether all earlier batches have been acknowledged or given up. */
   public boolean isOldest() {
     return appender.isOldest(batch);
@@ -62,6 +70,22 @@ public final class Attempt {
     if (batch.end(this, Stored.NO)) {
       appender.breakSequence();
       appender.failed(batch, code, reason);
+    }
+  }
+
+  /**
+   * Reports that the leader refused the batch, because it has forgotten batches above {@link
+   * #offsetMin}. The batch is resent above the high watermark, unless it may be one of them.
+   */
+  public void unknownProducer(long highWatermark) {
+    appender.committedUpTo(highWatermark);
+    if (mayBeDuplicate()) {
+      giveUp(
+          Stored.NO,
+          ErrorCode.LEADER_CHANGED,
+          "an attempt got no answer, and the partition has forgotten whether it stored the record");
+    } else {
+      retryInNewSequence(ErrorCode.LEADER_CHANGED, "the leader does not know this producer yet");
     }
   }
 

@@ -21,6 +21,11 @@ final class OutgoingBatch {
   /** Whether an attempt that has ended may have stored the batch. Once true, it stays true. */
   private boolean mayBeStored;
 
+  /**
+   * The lowest offset at which the batch can be stored. It is fixed once the batch may be stored.
+   */
+  private long offsetMin;
+
   private boolean hasFailed;
 
   OutgoingBatch(
@@ -34,6 +39,14 @@ final class OutgoingBatch {
   /** The batch's deadline, which is the deadline of its first append. */
   long endNanos() {
     return appends.get(0).endNanos();
+  }
+
+  int count() {
+    return appends.size();
+  }
+
+  long offsetMin() {
+    return offsetMin;
   }
 
   long firstSentNanos() {
@@ -53,7 +66,10 @@ final class OutgoingBatch {
     return hasFailed;
   }
 
-  void send(Attempt attempt) {
+  void send(Attempt attempt, long committedEnd) {
+    if (!mayBeStored) {
+      offsetMin = committedEnd;
+    }
     awaited = attempt;
     encoded.send(attempt);
   }

@@ -58,9 +58,10 @@ public interface Route {
   /**
    * Encodes records, and gives them the next sequence numbers.
    *
+   * @param offsetMin the {@link Attempt#offsetMin} of the first attempt, for a format that holds it
    * @throws OutOfMemoryError if there is no room for the batch; no numbers have then been used
    */
-  Encoded encode(List<byte[]> payloads);
+  Encoded encode(List<byte[]> payloads, long offsetMin);
 
   /**
    * Lets the leader accept later batches although an earlier one may never reach it. The earlier

@@ -31,7 +31,11 @@ final class FakeLeader {
 
   private final FakeLoop loop;
   private final Map<Numbers, Integer> offsets = new HashMap<>();
-  private Numbers expected = new Numbers(0, 0);
+
+  /** The producer's next numbers, or null while the leader does not know the producer. */
+  private @Nullable Numbers expected;
+
+  private int forgottenEnd;
   private long linkFreeNanos;
 
   FakeLeader(FakeLoop loop, FakeRoute route) {
@@ -51,6 +55,12 @@ final class FakeLeader {
     inFlight.clear();
     linkFreeNanos = loop.now();
     lost.forEach(sent -> sent.attempt().retry(Stored.MAYBE, ErrorCode.LEADER_CHANGED, "lost"));
+  }
+
+  void forgetProducer() {
+    expected = null;
+    offsets.clear();
+    forgottenEnd = log.size();
   }
 
   private long backlogNanos() {
@@ -75,14 +85,22 @@ final class FakeLeader {
   }
 
   private Consumer<Attempt> judge(Sent sent) {
+    if (expected == null && sent.offsetMin() < forgottenEnd) {
+      int highWatermark = log.size();
+      return attempt -> attempt.unknownProducer(highWatermark);
+    }
     Numbers numbers = new Numbers(sent.epoch(), sent.sequence());
-    if (numbers.equals(expected) || (sent.epoch() > expected.epoch() && sent.sequence() == 0)) {
+    if (numbers.equals(expected) || (sent.epoch() > epoch() && sent.sequence() == 0)) {
       offsets.put(numbers, log.size());
       sent.payloads().forEach(payload -> log.add(ByteBuffer.wrap(payload).getInt()));
       expected = new Numbers(sent.epoch(), sent.sequence() + sent.payloads().size());
     }
-    Integer offset = sent.epoch() == expected.epoch() ? offsets.get(numbers) : null;
+    Integer offset = sent.epoch() == epoch() ? offsets.get(numbers) : null;
     return offset == null ? FakeLeader::outOfSequence : attempt -> attempt.committed(offset, 1);
+  }
+
+  private int epoch() {
+    return expected == null ? -1 : expected.epoch();
   }
 
   private static void outOfSequence(Attempt attempt) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** A route that numbers records in epochs, and leaves the end of each attempt to the test. */
 final class FakeRoute implements Route {
   /** One attempt, with the numbers that its batch had then. */
-  record Sent(Attempt attempt, int epoch, long sequence, List<byte[]> payloads) {
+  record Sent(Attempt attempt, int epoch, long sequence, long offsetMin, List<byte[]> payloads) {
     long bytes() {
       return payloads.stream().mapToLong(payload -> payload.length).sum();
     }
@@ -64,7 +64,7 @@ final class FakeRoute implements Route {
   }
 
   @Override
-  public Encoded encode(List<byte[]> payloads) {
+  public Encoded encode(List<byte[]> payloads, long offsetMin) {
     if (!hasMemory) {
       throw new OutOfMemoryError("on purpose");
     }
@@ -93,7 +93,7 @@ final class FakeRoute implements Route {
     @Override
     public void send(Attempt attempt) {
       assertThat(released).isFalse();
-      onSend.accept(new Sent(attempt, batchEpoch, sequence, payloads));
+      onSend.accept(new Sent(attempt, batchEpoch, sequence, attempt.offsetMin(), payloads));
     }
 
     @Override

@@ -148,7 +148,7 @@ final class ScheduleTest {
 
   private static void disturb(Run run, Random random) {
     FakeLeader leader = run.leader;
-    switch (random.nextInt(12)) {
+    switch (random.nextInt(14)) {
       case 0 -> leader.reconnect();
       case 1 -> leader.stall(random.nextLong(2 * run.settings.deadlineNanos()));
       case 2 -> leader.bytesPerSecond = 200 + random.nextLong(5_000);
@@ -160,6 +160,7 @@ final class ScheduleTest {
         run.appender.leaderDeposed();
         leader.reconnect();
       }
+      case 8, 9 -> leader.forgetProducer();
       default -> heal(run);
     }
   }

@@ -14,6 +14,7 @@ import io.rvi.isr.batch.BatchBytes;
 import io.rvi.isr.batch.BatchWriter;
 import io.rvi.isr.wire.ClientMessage.ProduceReply;
 import io.rvi.isr.wire.ClientMessage.ProduceRequest;
+import io.rvi.isr.wire.ClientMessage.UnknownProducerReply;
 import io.rvi.isr.wire.Message;
 import io.rvi.isr.wire.ReplyHandler;
 import io.rvi.isr.wire.SessionMessage.Failure;
@@ -87,7 +88,7 @@ final class PartitionRoute implements Route {
   }
 
   @Override
-  public Encoded encode(List<byte[]> payloads) {
+  public Encoded encode(List<byte[]> payloads, long offsetMin) {
     int size = BatchBytes.HEADER_BYTES;
     for (byte[] payload : payloads) {
       size += BatchBytes.RECORD_OVERHEAD_BYTES + payload.length;
@@ -124,7 +125,7 @@ final class PartitionRoute implements Route {
     @Override
     public void send(Attempt attempt) {
       Leader leader = Objects.requireNonNull(topic.leader(partition));
-      Message request = new ProduceRequest(leader.topicId(), partition);
+      Message request = new ProduceRequest(leader.topicId(), partition, attempt.offsetMin());
       leader.link().request(request, bytes.retainedDuplicate(), timeoutNanos, new Answer(attempt));
     }
 
@@ -154,6 +155,8 @@ final class PartitionRoute implements Route {
       if (reply instanceof ProduceReply done) {
         attempt.committed(done.baseOffset(), done.epoch());
         topic.acknowledgedIn(partition, done.epoch());
+      } else if (reply instanceof UnknownProducerReply unknown) {
+        attempt.unknownProducer(unknown.highWatermark());
       } else if (reply instanceof Failure failure) {
         refused(failure);
       } else {

@@ -105,8 +105,8 @@ final class PartitionRoute implements Route {
   }
 
   @Override
-  public Encoded encode(List<byte[]> payloads) {
-    Batch batch = new Batch(payloads);
+  public Encoded encode(List<byte[]> payloads, long offsetMin) {
+    Batch batch = new Batch(payloads, offsetMin);
     nextSequence += payloads.size();
     unsettled.add(batch);
     return batch;
@@ -124,17 +124,20 @@ final class PartitionRoute implements Route {
   private final class Batch implements Encoded {
     private final long firstSequence = nextSequence;
     private long floor = floor();
+    private long offsetMin;
     private ByteString content;
 
-    Batch(List<byte[]> payloads) {
-      content = AppendRequest.encode(producer, firstSequence, floor, payloads);
+    Batch(List<byte[]> payloads, long offsetMin) {
+      this.offsetMin = offsetMin;
+      content = AppendRequest.encode(producer, firstSequence, floor, offsetMin, payloads);
     }
 
     @Override
     public void send(Attempt attempt) {
-      if (floor != floor()) {
+      if (floor != floor() || offsetMin != attempt.offsetMin()) {
         floor = floor();
-        content = AppendRequest.withFloor(content, floor);
+        offsetMin = attempt.offsetMin();
+        content = AppendRequest.withBounds(content, floor, offsetMin);
       }
       Target to = Objects.requireNonNull(target);
       Futures.onEnd(
@@ -178,6 +181,7 @@ final class PartitionRoute implements Route {
       case STORED -> attempt.committed(answer.baseOffset(), answer.epoch());
       case OUT_OF_SEQUENCE ->
           attempt.retry(Stored.NO, ErrorCode.NO_LEADER, "an earlier batch has not been stored");
+      case UNKNOWN_PRODUCER -> attempt.unknownProducer(answer.baseOffset());
       case SETTLED ->
           attempt.giveUp(
               Stored.MAYBE,

@@ -122,7 +122,7 @@ final class SnapshotTest {
     assertThat(replicas.restart().forgottenEnd()).as("which version 1 cannot hold").isZero();
 
     // New producers evict the old ones, and then each other.
-    long first = many + 2;
+    long first = many + 2L;
     for (int i = 0; i < many; i++) {
       assertThat(replicas.apply(version2(many + 1 + i, 0))).isEqualTo(stored(first + i));
     }
