@@ -9,6 +9,7 @@ import io.rvi.client.Route;
 import io.rvi.raft.link.NodeLink;
 import io.rvi.raft.wire.AppendReply;
 import io.rvi.raft.wire.AppendRequest;
+import io.rvi.raft.wire.EntryTooLargeException;
 import java.nio.BufferUnderflowException;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -162,6 +163,8 @@ final class PartitionRoute implements Route {
     if (refusal != null && refusal.getCause() instanceof ResourceUnavailableException full) {
       // Only an operator can make room.
       attempt.giveUp(Stored.NO, ErrorCode.STORAGE, String.valueOf(full.getMessage()));
+    } else if (refusal != null && refusal.getCause() instanceof EntryTooLargeException large) {
+      attempt.giveUp(Stored.NO, ErrorCode.RECORD_TOO_LARGE, String.valueOf(large.getMessage()));
     } else if (reply == null || !reply.isSuccess() || reply.getMessage().getContent().isEmpty()) {
       failed(attempt, from, AttemptFailure.of(reply, failure));
     } else {

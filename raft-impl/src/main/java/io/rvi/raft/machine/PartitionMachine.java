@@ -7,6 +7,7 @@ import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.Snapshot;
 import io.rvi.raft.storage.SnapshotStore;
 import io.rvi.raft.wire.AppendRequest;
+import io.rvi.raft.wire.EntryTooLargeException;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReadReply;
 import io.rvi.raft.wire.ReplicaStatus;
@@ -22,6 +23,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -40,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * is the only failure that Ratis returns as a normal reply.
  */
 public final class PartitionMachine extends BaseStateMachine {
+  /** More than Ratis adds to a batch when it makes a log entry of it. */
+  private static final int ENTRY_OVERHEAD_BYTES = 1 << 10;
+
   private final ReplicaHost host;
   private final RecordOrder records = new RecordOrder();
   private final RecordReader reader = new RecordReader(records.index());
@@ -47,6 +52,7 @@ public final class PartitionMachine extends BaseStateMachine {
   private final FailedTransfers failedTransfers = new FailedTransfers();
   private final SnapshotStore snapshots = new SnapshotStore();
   private volatile @Nullable UnsyncedWrites unsynced;
+  private volatile int batchBytesMax;
   private volatile LifeCycle.State state = LifeCycle.State.RUNNING;
 
   /**
@@ -65,6 +71,9 @@ public final class PartitionMachine extends BaseStateMachine {
     VoteFile.install(storage, failure -> host.logFailed(group, failure));
     PackedLog.install(server.getDivision(group), storage);
     unsynced = UnsyncedWrites.applyTo(server.getProperties()) ? new UnsyncedWrites() : null;
+    batchBytesMax =
+        RaftServerConfigKeys.Log.Appender.bufferByteLimit(server.getProperties()).getSizeInt()
+            - ENTRY_OVERHEAD_BYTES;
     snapshots.init(storage);
     snapshots.latest().ifPresent(this::restore);
   }
@@ -172,6 +181,14 @@ public final class PartitionMachine extends BaseStateMachine {
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
     TransactionContext transaction = super.startTransaction(request);
+    int bytes = request.getMessage().getContent().size();
+    if (bytes > batchBytesMax) {
+      // Ratis would refuse the entry too, but its leader would then step down.
+      return transaction.setException(
+          new EntryTooLargeException(
+              "a batch of %d bytes exceeds the %d that the nodes accept; raise their record.bytes.max or batchBytes to the client's"
+                  .formatted(bytes, batchBytesMax)));
+    }
     Optional<String> refusal = host.appendRefusal();
     // Never refuse an empty entry. A restarted follower asks for one, because Ratis notices that a
     // follower's log has become shorter only when it sends that follower an entry.
