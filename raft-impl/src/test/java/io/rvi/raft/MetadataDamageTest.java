@@ -106,6 +106,16 @@ final class MetadataDamageTest {
     assertThat(files).allSatisfy(file -> assertThat(file).content().startsWith("rvi-raft 3 "));
   }
 
+  @Test
+  void shouldKeepOutEarlierReleasesEvenIfTheFirstStartFails() throws Exception {
+    Path identity = home.resolve("identity");
+    Files.writeString(identity, Files.readString(identity).replaceFirst("rvi-raft .*\n", ""));
+
+    assertRefused(Files.writeString(home.resolve("groups.list"), "created catalog n3\n"));
+
+    assertThat(identity).content().startsWith("rvi-raft 3 ");
+  }
+
   private void assertRefused(Path file) {
     assertThatExceptionOfType(StartException.class)
         .isThrownBy(() -> cluster.start(NODE))

@@ -52,6 +52,8 @@ public final class NodeDirectory implements AutoCloseable {
     NodeDirectory directory = lock(root);
     try {
       directory.identify("raft " + cluster + " " + node + "\n");
+      // This keeps earlier releases out, so it must precede the first write to any log.
+      MetadataFile.IDENTITY.upgrade(root.resolve(IDENTITY));
       directory.requireMetadata();
       directory.requireSameNodes(
           nodes.stream().sorted().map(NodeId::toString).collect(Collectors.joining(" ")));
@@ -130,12 +132,11 @@ public final class NodeDirectory implements AutoCloseable {
   }
 
   /**
-   * Rewrites files of earlier versions. Call this only after the node has opened its groups from
-   * those files, so that damaged content never gets a valid checksum.
+   * Rewrites the other files of earlier versions. Call this only after the node has opened its
+   * groups from those files, so that damaged content never gets a valid checksum.
    */
   public void upgrade() throws StartException {
     try {
-      MetadataFile.IDENTITY.upgrade(root.resolve(IDENTITY));
       MetadataFile.NODES.upgrade(root.resolve(NODES));
       MetadataFile.GROUPS.upgrade(registry());
     } catch (IOException e) {

@@ -53,7 +53,7 @@ public final class SnapshotStore implements StateMachineStorage {
         : new SnapshotStore();
   }
 
-  /** Returns the path of the snapshot's file. Its name includes the format version. */
+  /** Returns the path of the snapshot's file. The name is the same for every format version. */
   public static Path fileIn(Path home) {
     return home.resolve("current").resolve("snapshot-1");
   }
