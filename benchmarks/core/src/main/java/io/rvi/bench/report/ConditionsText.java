@@ -6,6 +6,7 @@ import io.rvi.bench.bundle.RecordedEnvironment;
 import io.rvi.bench.bundle.RecordedSettings;
 import io.rvi.bench.figure.CitedFigure;
 import io.rvi.bench.figure.DecisionTable.Row;
+import io.rvi.bench.figure.Sample;
 import io.rvi.bench.plan.Layouts;
 import io.rvi.bench.render.Chart;
 import io.rvi.bench.render.Plot;
@@ -207,7 +208,7 @@ public record ConditionsText(ReportData data) {
     String size =
         sample.isEmpty() || drawn.isEmpty()
             ? Character.toUpperCase(intervals.charAt(0)) + intervals.substring(1) + ". "
-            : Figures.sample(drawn, sample) + " per value; " + intervals + ". ";
+            : sampleOf(drawn, sample) + " per value; " + intervals + ". ";
     String replicas =
         rows.stream().map(Row::replicas).distinct().count() != 1
             ? ""
@@ -228,6 +229,17 @@ public record ConditionsText(ReportData data) {
                 + ".",
             data.conditions().standing().citation() + "#" + figures.get(0).id() + more);
     return new Chart(id, finding, title, new Caveats(data).warning(figures), footer, plot);
+  }
+
+  /** A figure counts its periods if it has any, and those must not pass for clusters. */
+  private String sampleOf(List<CitedFigure> figures, String noun) {
+    List<Sample> samples =
+        figures.stream()
+            .flatMap(one -> Stream.ofNullable(data.meanings().basis(one).sample()))
+            .toList();
+    return samples.stream().anyMatch(one -> one.unit() == Sample.Unit.PERIOD)
+        ? Sample.words(samples)
+        : Figures.sample(figures, noun);
   }
 
   /** Creates a chart of values that have no ids. Its footer names the run instead. */

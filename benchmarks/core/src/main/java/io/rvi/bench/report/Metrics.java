@@ -109,10 +109,6 @@ public final class Metrics {
     return Set.of("distance", "slow").contains(id.experiment());
   }
 
-  static boolean isOfPowerLoss(FigureId id) {
-    return id.experiment().equals("durability");
-  }
-
   static boolean isOfZones(FigureId id) {
     return id.experiment().equals("deployment");
   }

@@ -276,6 +276,12 @@ final class Readings {
     return Sample.words(samples);
   }
 
+  boolean hasPowerLosses() {
+    return Stream.ofNullable(data)
+        .flatMap(known -> known.figures().all().stream().map(known.meanings()::basis))
+        .anyMatch(basis -> basis.context().powerLoss() != null);
+  }
+
   /** Returns the reasons why a figure must not be cited, or an empty set if it may be cited. */
   Set<Uncitable> against(CitedFigure figure) {
     return reasons.apply(figure);

@@ -81,7 +81,7 @@ final class Warnings {
   /** Whether the table could suggest that a design without fsync is as safe as one with it. */
   private boolean leavesOutPowerLosses() {
     return tabled.stream().anyMatch(one -> one.design().flush() == Flush.NONE)
-        && run.figures().all().stream().noneMatch(one -> Metrics.isOfPowerLoss(one.id()));
+        && !run.hasPowerLosses();
   }
 
   private List<Sentence> sentences(Predicate<Metric> wanted) {
