@@ -75,7 +75,8 @@ final class BriefRunTest {
         0,
         BRIEF
             + " -P backend=boastful,memory -P boastful.memory.replication=in-sync"
-            + " -P replicas=3 -P recordBytes=100B,4KiB -P warmupMax=0ms -P lossRecords=0");
+            + " -P replicas=3 -P recordBytes=100B,4KiB -P warmupMax=0ms -P lossRecords=0"
+            + " -P latencyBaseline=true");
 
     Bundle bundle = verified();
     assertThat(counts(bundle, "memory")).containsExactly(1, 1);
@@ -88,7 +89,9 @@ final class BriefRunTest {
             "ratio/memory-n3-group-4096/p50.against-baseline.within-run");
     // The terminal wraps the headings if overloaded CPUs widen the cells, and Markdown does not.
     assertThat(rvi.run(0, "cite latest"))
-        .containsPattern("min ISR 1, 4096 B [ |]+memory, 100 B [ |]+memory, 4096 B");
+        .containsPattern("min ISR 1, 4096 B [ |]+memory, 100 B [ |]+memory, 4096 B")
+        .doesNotContain("Baseline");
+    assertThat(rvi.run(0, "cite --all latest")).contains("| Baseline");
   }
 
   @Test
@@ -124,9 +127,8 @@ final class BriefRunTest {
     String key = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi.run(0, "cite " + key))
         .containsPattern("\\| Longest gap without a failure \\| 3 \\| [\\d.]+ ms\\S*† \\|")
-        .contains("| Median latency", "crashes simulated in one JVM", "† Not citable")
-        .doesNotContain("Baseline");
-    assertThat(rvi.run(0, "cite --all " + key)).contains("| Baseline");
+        .contains("| Median latency", "crashes simulated in one JVM", "† Not citable");
+    assertThat(rvi.run(0, "cite --all " + key)).doesNotContain("| Baseline");
     assertThat(rvi.run(0, "cite " + key + "#outage/" + CELL + "/leader-kill"))
         .contains("nodes halted in one JVM", "preview (do not cite)");
     assertThat(rvi.run(0, "cite " + key + "#tolerance/" + CELL + "/writes-resume.measured"))
