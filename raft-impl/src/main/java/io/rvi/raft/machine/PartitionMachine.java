@@ -52,7 +52,7 @@ public final class PartitionMachine extends BaseStateMachine {
   private final FailedTransfers failedTransfers = new FailedTransfers();
   private final SnapshotStore snapshots = new SnapshotStore();
   private volatile @Nullable UnsyncedWrites unsynced;
-  private volatile int batchBytesMax;
+  private volatile int batchBytesMax = Integer.MAX_VALUE;
   private volatile LifeCycle.State state = LifeCycle.State.RUNNING;
 
   /**
