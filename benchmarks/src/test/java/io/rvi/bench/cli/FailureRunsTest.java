@@ -187,9 +187,9 @@ final class FailureRunsTest {
                 .durability()
                 .get(0)
                 .trial());
-    assertThat(value(bundle, "durability" + ISR + "all.lost"))
+    assertThat(value(bundle, "durability/isr-n3-none-1024/all.lost"))
         .isBetween(1.0, trial.acked() - 200.0);
-    assertThat(value(bundle, "durability" + ISR + "all.lost-seconds.max")).isPositive();
+    assertThat(value(bundle, "durability/isr-n3-none-1024/all.lost-seconds.max")).isPositive();
     assertThat(bundle.read(Rederivation.HTML_PATH))
         .contains("simulated write-back after 2 s", "unclean.leader.election.enable=true");
   }
