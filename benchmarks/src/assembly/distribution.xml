@@ -21,7 +21,7 @@
     <!-- Where the commands in the help and the manual look for them. -->
     <fileSet><directory>src/main/resources/examples</directory><outputDirectory>benchmarks/src/main/resources/examples</outputDirectory></fileSet>
     <fileSet><directory>kubernetes</directory><outputDirectory>kubernetes</outputDirectory></fileSet>
-    <fileSet><directory>../docs</directory><outputDirectory>docs</outputDirectory><excludes><exclude>**/*.md</exclude></excludes></fileSet>
+    <fileSet><directory>../docs</directory><outputDirectory>docs</outputDirectory><excludes><exclude>**/*.md</exclude><exclude>**/target/**</exclude></excludes></fileSet>
     <fileSet><directory>${project.build.directory}/manual</directory><outputDirectory/></fileSet>
     <!-- The published bundles, whole, because cite and review check every file. Naming the current ones keeps out a developer's own.
          They are not in results/, where a user's runs from this directory would pass for published ones. -->

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,14 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class FaultExampleTest {
   @Test
   void shouldAppendThroughEveryFault(@TempDir Path directory) throws Exception {
-    String example =
-        Pattern.compile("(?s)## Failing nodes and links.*?```java\n(.*?)```")
-            .matcher(Files.readString(Path.of("../docs/reference/java-api.md")))
-            .results()
-            .findFirst()
-            .orElseThrow()
-            .group(1);
-    Path source = Files.writeString(directory.resolve("Faults.java"), example);
+    Path source = Path.of("../docs/example-faults/Faults.java").toAbsolutePath();
     Path output = directory.resolve("output.txt");
 
     Process process =

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.docs.Page;
 import io.rvi.bench.host.PortPool;
-import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +24,8 @@ import org.xml.sax.InputSource;
 /** Compiles and runs the Java examples of the README and the manual. */
 @Tag("slow")
 final class JavaExampleTest {
-  private static final String MANUAL = "docs/reference/java-api.md";
-  private static final String JMH_GUIDE = "docs/guide/jmh.md";
+  private static final Path APP = Page.ROOT.resolve("docs/example-app");
+  private static final Path BENCHMARK = Page.ROOT.resolve("docs/example-benchmark");
 
   /**
    * The source of a class that calls a benchmark as JMH would. It must come first in the file,
@@ -57,7 +56,10 @@ final class JavaExampleTest {
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
   void shouldRunTheExampleOfTheReadme(String backend) throws Exception {
-    assertAppendsReadsAndExits("README.md", List.of(backend));
+    String example = Page.read(Page.ROOT.resolve("README.md")).blocks("java").get(0);
+    Path source = Files.writeString(directory.resolve("Hello.java"), example);
+
+    assertAppendsReadsAndExits(source, List.of(backend));
   }
 
   @ParameterizedTest
@@ -68,7 +70,7 @@ final class JavaExampleTest {
       for (int node = 0; node < 3; node++) {
         arguments.add(Integer.toString(ports.take().port()));
       }
-      assertAppendsReadsAndExits(MANUAL, arguments);
+      assertAppendsReadsAndExits(APP.resolve("src/main/java/Example.java"), arguments);
     }
   }
 
@@ -79,14 +81,14 @@ final class JavaExampleTest {
   @Test
   void shouldRunTheBenchmarkOfTheGuide() throws Exception {
     Path source = Files.createDirectory(directory.resolve("example")).resolve("Driver.java");
-    String benchmark = block(JMH_GUIDE, "java");
+    String benchmark =
+        Files.readString(BENCHMARK.resolve("src/main/java/example/AppendThenRead.java"));
     Files.writeString(source, benchmark.replace("@State", BENCHMARK_DRIVER + "@State"));
 
     assertThat(run(source, List.of()).lines()).contains("offset 0: 1024", "offset 1: 1024");
   }
 
-  private void assertAppendsReadsAndExits(String page, List<String> arguments) throws Exception {
-    Path source = Files.writeString(directory.resolve("Example.java"), block(page, "java"));
+  private void assertAppendsReadsAndExits(Path source, List<String> arguments) throws Exception {
     assertThat(run(source, arguments).lines()).contains("offset 0: hello");
   }
 
@@ -117,7 +119,7 @@ final class JavaExampleTest {
 
   @Test
   void shouldUseTheCoordinatesOfThisBuild() throws Exception {
-    String example = block(MANUAL, "xml");
+    String example = Files.readString(APP.resolve("pom.xml"));
     for (String module : List.of("isr-impl", "raft-impl", "common-api")) {
       String pom = Files.readString(Path.of("..", module, "pom.xml"));
       String dependency = "//dependency[artifactId='" + value(pom, "/project/artifactId") + "']/";
@@ -134,7 +136,7 @@ final class JavaExampleTest {
    */
   @Test
   void shouldRunTheContractSuiteWithTheToolsOfThisBuild() throws Exception {
-    String example = block(MANUAL, "xml");
+    String example = Files.readString(APP.resolve("pom.xml"));
     String parent = Files.readString(Path.of("../pom.xml"));
     String surefire = "//plugin[artifactId='maven-surefire-plugin']/version";
 
@@ -147,7 +149,7 @@ final class JavaExampleTest {
 
   @Test
   void shouldBuildTheBenchmarkWithTheToolsOfThisBuild() throws Exception {
-    String example = block(JMH_GUIDE, "xml");
+    String example = Files.readString(BENCHMARK.resolve("pom.xml"));
     String parent = Files.readString(Path.of("../pom.xml"));
     String compiler = "//plugin[artifactId='maven-compiler-plugin']/version";
     String jmh = value(parent, "/project/properties/jmh.version");
@@ -169,9 +171,5 @@ final class JavaExampleTest {
     String value = XPathFactory.newInstance().newXPath().evaluate(path, document);
     assertThat(value).as(path).isNotEmpty();
     return value;
-  }
-
-  private static String block(String page, String language) throws IOException {
-    return Page.read(Page.ROOT.resolve(page)).blocks(language).get(0);
   }
 }

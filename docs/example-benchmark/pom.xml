@@ -1,0 +1,20 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>example</groupId><artifactId>my-benchmark</artifactId><version>1</version>
+  <properties>
+    <maven.compiler.source>17</maven.compiler.source>
+    <maven.compiler.target>17</maven.compiler.target>
+  </properties>
+  <dependencies>
+    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><version>2.0.0-SNAPSHOT</version></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><version>2.0.0-SNAPSHOT</version></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><version>2.0.0-SNAPSHOT</version></dependency>
+    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>1.37</version></dependency>
+  </dependencies>
+  <build><plugins><plugin>
+    <artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
+    <configuration><annotationProcessorPaths>
+      <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>1.37</version></path>
+    </annotationProcessorPaths></configuration>
+  </plugin></plugins></build>
+</project>
