@@ -19,6 +19,14 @@
  *
  * <p>If the nodes respond slowly, that proves nothing, so the trial waits up to a minute longer. If
  * writes have neither resumed nor been confirmed as stopped by then, the trial is undecided.
+ *
+ * <p>A trial that is void before its fault is replaced, at most twice. That applies if a fault
+ * finds no node to aim at, if a fault schedule finds the cluster unhealthy, and if a durability
+ * trial fails while it starts its cluster or writes its records, even after it has stopped the
+ * replicas that are not to acknowledge them. A trial is never replaced once its fault has been
+ * injected, or if an acknowledged record was lost or could not be read back. A void durability
+ * trial reads its records from the disks, so every disk must be readable. A safety violation gives
+ * exit code 4 even if its trial is void.
  */
 @NullMarked
 package io.rvi.bench.trial;
