@@ -158,7 +158,7 @@
                       <replaceregex flags="g" pattern="\[([^\]]+)\]\((?:\.\./)*results/reproduce\)" replace="\1 (in the source tree)"/>
                       <replaceregex flags="g" pattern="(\[|(?:\]\(|src(?:set)?=&quot;)(?:\.\./)*)results/(?:README\.md[^)\]]*)?" replace="\1published/"/>
                       <replaceregex flags="g" replace="\1 (`\2` in the source tree)"
-                          pattern="\[([^\]]+)\]\(\.\./\.\./(?!published/|benchmarks/src/main/resources/examples)([^/)]+/[^)]+)\)"/>
+                          pattern="\[([^\]]+)\]\((?:\.\./)*(?!benchmarks/src/main/resources/examples)((?:\.ci|benchmarks|common-api|\w+-impl)/[^)]+)\)"/>
                       <replacestring from="benchmarks/target/benchmarks.jar" to="lib/benchmarks.jar"/>
                     </tokenfilter>
                   </filterchain>

@@ -48,7 +48,7 @@ final class CliTest {
     assertThat(run("plan", "--preset", "standard", "-PdurabilityEvents=ack-set,all")).isZero();
 
     PlannedMinutes minutes = PlannedMinutes.of(out.toString(UTF_8));
-    assertThat(Files.readString(Path.of("../docs/reference/cli.md")))
+    assertThat(Files.readString(Path.of("../docs/reference/configuration.md")))
         .contains(
             "`standard` is planned at " + minutes.fast() + " to " + minutes.slow() + " minutes");
   }
@@ -186,7 +186,7 @@ final class CliTest {
   @Test
   void shouldDefineAZoneStallInAReportAsTheManualDoes() throws IOException {
     String definition =
-        Files.readAllLines(Path.of("../docs/reference/failures.md")).stream()
+        Files.readAllLines(Path.of("../docs/reference/experiments.md")).stream()
             .filter(line -> line.contains("partition's stall is"))
             .findFirst()
             .orElseThrow();

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class GuideCommandsTest {
   private static final Set<String> QUICK = Set.of("cite", "config", "plan", "review", "show");
   private static final Path GUIDE = Page.ROOT.resolve("docs/guide");
-  private static final Path DESIGN_REVIEW = GUIDE.resolve("design-review.md");
+  private static final Path DESIGN_REVIEW = GUIDE.resolve("choosing-a-design.md");
 
   @TempDir Path temp;
 
@@ -49,7 +49,8 @@ final class GuideCommandsTest {
   void shouldPrintWhatTheDesignReviewShows() throws IOException {
     Page page = guide().filter(one -> one.file().equals(DESIGN_REVIEW)).findFirst().orElseThrow();
 
-    Files.writeString(temp.resolve("ledger.yaml"), page.blocks("yaml").get(0));
+    Page readme = Page.read(Page.ROOT.resolve("README.md"));
+    Files.writeString(temp.resolve("ledger.yaml"), readme.blocks("yaml").get(0));
     String printed = quickCommands(page).map(this::run).collect(Collectors.joining());
 
     assertThat(page.blocks("text"))

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that relative links lead to existing files and headings. External links are not fetched.
  */
 final class LinksTest {
-  private static final Pattern MANUAL_PATH = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
+  private static final Pattern MANUAL_PATH =
+      Pattern.compile("\\b(docs/[\\w/-]+|(benchmarks(/\\w+)?|common-api|\\w+-impl)/README)\\.md");
 
   @ParameterizedTest
   @MethodSource("io.rvi.bench.docs.Page#all")

@@ -71,7 +71,7 @@ final class NetworkPolicyTest {
   @Test
   void shouldLeaveAUsersOwnPodsAloneUntilTheyHaveTheGuidesLabel() throws IOException {
     String[] label =
-        Page.read(Page.ROOT.resolve("docs/guide/kubernetes.md"))
+        Page.read(Page.ROOT.resolve("docs/guide/own-machines.md"))
             .code()
             .filter(code -> code.startsWith("app.kubernetes.io/part-of="))
             .findFirst()

@@ -29,8 +29,14 @@ import org.jsoup.Jsoup;
 public record Page(Path file, String text) {
   public static final Path ROOT = Checkout.ROOT;
 
-  private static final List<String> TOP_PAGES =
-      List.of("CHANGELOG.md", "CONTRIBUTING.md", "results/README.md");
+  private static final List<String> OTHER_PAGES =
+      List.of(
+          "CHANGELOG.md",
+          "CONTRIBUTING.md",
+          "results/README.md",
+          "benchmarks/core/README.md",
+          "benchmarks/experiments/README.md",
+          "benchmarks/tools/README.md");
   private static final List<String> MODULES =
       List.of("common-api", "isr-impl", "raft-impl", "reference-impl", "benchmarks");
 
@@ -44,7 +50,7 @@ public record Page(Path file, String text) {
 
   static List<Page> ofCheckout(Path root) throws IOException {
     List<Page> pages = manualOf(root);
-    for (String name : TOP_PAGES) {
+    for (String name : OTHER_PAGES) {
       pages.add(read(root.resolve(name)));
     }
     for (String module : MODULES) {

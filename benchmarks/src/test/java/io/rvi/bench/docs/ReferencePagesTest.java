@@ -22,6 +22,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -135,6 +137,27 @@ final class ReferencePagesTest {
   }
 
   @Test
+  void shouldNameEveryDefaultThatChangesOnceAKeyIsSet() throws IOException {
+    List<String> plain = values(List.of());
+    List<String> changed =
+        values(List.of("linger=0ms")).stream().filter(one -> !plain.contains(one)).toList();
+
+    String page = Files.readString(Page.ROOT.resolve("docs/reference/configuration.md"));
+
+    assertThat(Pattern.compile("`\\S+` becomes `[^`]+`").matcher(page).results())
+        .map(MatchResult::group)
+        .containsExactlyInAnyOrderElementsOf(changed);
+  }
+
+  private static List<String> values(List<String> options) throws IOException {
+    ConfigSources sources = new ConfigSources(null, Map.of(), options);
+    return new RunConfigReader(Lab.backends())
+        .read(sources).assignments().stream()
+            .map(one -> "`" + one.key() + "` becomes `" + one.text() + "`")
+            .toList();
+  }
+
+  @Test
   void shouldListEveryClaimThatAnExperimentJudges() throws Exception {
     // Any plan works here, because every run lists all claims (the common statements about the two
     // protocols that reports judge).
@@ -149,7 +172,7 @@ final class ReferencePagesTest {
             .filter(claim -> !claim.id().matches(NEVER_JUDGED))
             .map(claim -> row(claim.id(), claim.claim()))
             .collect(Collectors.joining());
-    check("docs/reference/claims.md", "| Id | Claim |\n|---|---|\n" + rows);
+    check("benchmarks/experiments/README.md", "| Id | Claim |\n|---|---|\n" + rows);
   }
 
   private static String section(KeyGroup group, List<Assignment> settings) {

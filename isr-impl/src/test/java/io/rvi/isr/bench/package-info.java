@@ -1,7 +1,6 @@
 /**
- * A manually run benchmark of how long a killed node takes to serve again. {@code
- * docs/internals/testing.md} shows how to run such programs, and {@code docs/results.md} has the
- * measured times, under "Footprint".
+ * A manually run benchmark of how long a killed node takes to serve again. {@code CONTRIBUTING.md}
+ * shows how to run such programs.
  */
 @NullMarked
 package io.rvi.isr.bench;

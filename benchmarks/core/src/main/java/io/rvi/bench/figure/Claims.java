@@ -5,8 +5,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdicts of a run on claims C01 to C40. {@code docs/reference/claims.md} lists the claims,
- * and the package {@code claims} describes the rules.
+ * The verdicts of a run on claims C01 to C40. {@code benchmarks/experiments/README.md} lists the
+ * claims, and the package {@code claims} describes the rules.
  *
  * @param claims ordered by id
  */

@@ -43,7 +43,7 @@ public record Plan(
     int rules,
     List<Extra> extras) {
   /**
-   * The rules version of new runs. {@code Rules} and docs/reference/compatibility.md list what each
+   * The rules version of new runs. {@code Rules} and benchmarks/core/README.md list what each
    * version changed. A bundle's results are always derived under the rules version that it was
    * recorded with.
    */

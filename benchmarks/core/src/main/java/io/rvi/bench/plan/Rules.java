@@ -5,8 +5,8 @@ package io.rvi.bench.plan;
  * derived under the rules version that it was recorded with. Only a change to a stored value or to
  * the order of steps needs a new version; a new figure or column does not.
  *
- * <p>The methods name most differences, and {@code docs/reference/compatibility.md} lists those
- * that matter for citing. Older bundles also differ in these ways:
+ * <p>The methods name most differences, and {@code benchmarks/core/README.md} lists those that
+ * matter for citing. Older bundles also differ in these ways:
  *
  * <ul>
  *   <li>Before version 5, the test of claim C34 (failover with equal detection times) compares

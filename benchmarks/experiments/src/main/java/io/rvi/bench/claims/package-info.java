@@ -1,6 +1,6 @@
 /**
- * Judges the claims of {@code docs/reference/claims.md}. The list is frozen: bundles store these
- * verdicts, and a new experiment adds none. Start with {@code FrozenClaims}.
+ * Judges the claims of {@code benchmarks/experiments/README.md}. The list is frozen: bundles store
+ * these verdicts, and a new experiment adds none. Start with {@code FrozenClaims}.
  *
  * <p>The verdicts follow these rules, and any other outcome is inconclusive:
  *

@@ -127,7 +127,7 @@ final class LatencyModelTest {
 
   @Test
   void shouldHaveTheErrorsThatTheManualPublishes() throws Exception {
-    String page = Files.readString(ROOT.resolve("docs/reference/predict.md"));
+    String page = Files.readString(ROOT.resolve("benchmarks/tools/README.md"));
     List<String> rows =
         errors.stream()
             .sorted(
@@ -139,6 +139,9 @@ final class LatencyModelTest {
     assertThat(page).contains(FITTED, key(distance));
     assertThat(page.lines().filter(line -> line.matches("\\| [\\d.]+ ms \\|.*")))
         .containsExactlyElementsOf(rows);
+    double worst = errors.stream().mapToDouble(ModelError::ofP99).max().orElseThrow();
+    assertThat(Files.readString(ROOT.resolve("docs/reference/predict.md")))
+        .contains("up to " + Math.round(100 * worst) + "% too high");
   }
 
   private static String row(ModelError one) {

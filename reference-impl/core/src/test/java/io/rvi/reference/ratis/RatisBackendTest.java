@@ -47,7 +47,7 @@ final class RatisBackendTest {
     assertThat(keys)
         .containsEntry("raft.server.log.force.sync.num", "1")
         .containsEntry("raft.grpc.server.leader.outstanding.appends.max", "2");
-    assertThat(Files.readString(Path.of("../../docs/internals/reference-backends.md")))
+    assertThat(Files.readString(Path.of("../README.md")))
         .contains(keys.keySet().stream().map(key -> "`" + key + "`").toList());
   }
 
