@@ -199,8 +199,9 @@ public final class Appender {
   }
 
   private void sendNew(NodeWindows.Share at, long nowNanos) {
+    boolean spreads = !at.isCrowded() && at.turn.mayPipeline();
     List<PendingAppend> appends =
-        queue.takeForBatch(at.isCrowded() ? 1 : settings.inFlight() - window.size());
+        queue.takeForBatch(spreads ? settings.inFlight() - window.size() : 1);
     List<byte[]> payloads = new ArrayList<>(appends.size());
     long payloadBytes = 0;
     for (PendingAppend append : appends) {

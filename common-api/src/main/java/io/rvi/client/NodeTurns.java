@@ -10,10 +10,10 @@ import java.util.function.BooleanSupplier;
  * Limits how many of a client's partitions send to one node at a time while that node is
  * overloaded. A partition must hold a <em>turn</em> to send.
  *
- * <p>A busy partition can keep several of a node's threads runnable. With dozens of them,
- * heartbeats and the garbage collector wait so long for a core that followers start elections.
- * Clients then resend their appends, which adds more load. Records that wait in the client instead
- * cost the node nothing, and are sent in larger batches.
+ * <p>A node spends most of its time per batch and not per record. Records that wait in the client
+ * cost it nothing, and are sent in larger batches, whereas a batch that waits in the node cannot
+ * grow. Dozens of busy partitions can also keep so many of a node's threads runnable that its
+ * heartbeats are late.
  *
  * <p>There is no limit at first. The limit halves when all responses take much longer than the
  * node's best response time, and otherwise grows by one per round trip. A node that is merely far
@@ -32,7 +32,10 @@ final class NodeTurns {
    */
   private static final int SLOW_IN_A_ROW = 16;
 
-  private final long toleranceNanos;
+  /** A delay below this is scheduling noise, even on the fastest node. */
+  private static final long TOLERANCE_NANOS_MIN = 1_000_000;
+
+  private final long toleranceNanosMax;
   private final BooleanSupplier mayLimit;
   private final Set<Turn> waiting = new LinkedHashSet<>();
 
@@ -57,11 +60,11 @@ final class NodeTurns {
 
   /**
    * Creates an instance with no limit yet. The node counts as overloaded when its response times
-   * exceed the node's best one by more than {@code tolerance}. The limit is lowered only while
-   * {@code mayLimit} returns true.
+   * are twice its best one, or exceed that by more than {@code toleranceMax}. The limit is lowered
+   * only while {@code mayLimit} returns true.
    */
-  NodeTurns(Duration tolerance, BooleanSupplier mayLimit) {
-    this.toleranceNanos = tolerance.toNanos();
+  NodeTurns(Duration toleranceMax, BooleanSupplier mayLimit) {
+    this.toleranceNanosMax = toleranceMax.toNanos();
     this.mayLimit = mayLimit;
   }
 
@@ -69,6 +72,7 @@ final class NodeTurns {
   void responded(long sentNanos, long nowNanos) {
     long tookNanos = nowNanos - sentNanos;
     unloadedNanos = Math.min(unloadedNanos, tookNanos);
+    long toleranceNanos = Math.min(toleranceNanosMax, Math.max(TOLERANCE_NANOS_MIN, unloadedNanos));
     boolean isSlow = tookNanos - unloadedNanos > toleranceNanos;
     slowInARow = isSlow ? slowInARow + 1 : 0;
     if (wasCut && sentNanos - cutAtNanos < 0) {

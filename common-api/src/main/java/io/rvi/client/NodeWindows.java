@@ -14,7 +14,7 @@ final class NodeWindows {
    */
   private static final int PARTITIONS_FREE = 24;
 
-  /** A node counts as overloaded at a queuing delay of the detection time divided by this value. */
+  /** The longest queuing delay that is no overload is the detection time divided by this value. */
   private static final int DELAYS_PER_DETECTION = 32;
 
   private final Map<NodeId, Node> nodes = new HashMap<>();

@@ -9,6 +9,7 @@ import io.rvi.spi.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -82,6 +83,66 @@ final class StarvationTest {
 
     // then
     assertThat(unacknowledged(appends)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, 800", "2000, 2000", "5000, 10000", "20000, 40000"})
+  void shouldNotMakeManyPartitionsWaitForANodeWhoseDelayIsNotTheirLoad(int bestUs, int spreadUs) {
+    // given a link or a disk with a delay that varies, and a node that is never busy
+    Random random = new Random(1);
+    Consumer<Attempt> answer =
+        attempt ->
+            loop.after(1_000L * (bestUs + random.nextInt(spreadUs)), () -> attempt.committed(0, 1));
+    List<Appender> partitions = Stream.generate(() -> partition(answer)).limit(48).toList();
+
+    // when
+    LongSummaryStatistics waits = new LongSummaryStatistics();
+    for (int i = 0; i < 20_000; i++) {
+      long beganNanos = loop.now();
+      var unused =
+          partitions
+              .get(random.nextInt(partitions.size()))
+              .append(new byte[10])
+              .thenRun(() -> waits.accept(loop.now() - beganNanos));
+      loop.passMs(i % 2);
+    }
+    loop.passMs(DEADLINE_MS);
+
+    // then an append waits at most for its partition's previous batch, and for its own
+    assertThat(waits.getCount()).isEqualTo(20_000);
+    assertThat(waits.getAverage()).isLessThan(1.7 * 1_000 * (bestUs + spreadUs / 2.0));
+  }
+
+  @Test
+  void shouldFillTheBatchesOfManyPartitionsAtANodeThatServesOneAtATime() {
+    // given
+    long[] freeAtNanos = {loop.now()};
+    long[] batches = {0};
+    Consumer<Attempt> answer =
+        attempt -> {
+          batches[0]++;
+          freeAtNanos[0] = Math.max(freeAtNanos[0], loop.now()) + 200_000;
+          loop.after(freeAtNanos[0] - loop.now(), () -> attempt.committed(0, 1));
+        };
+    List<Appender> partitions = Stream.generate(() -> partition(answer)).limit(48).toList();
+
+    // when each of 2,048 producers appends again as soon as its record is acknowledged
+    long[] records = {0};
+    for (int i = 0; i < 2_048; i++) {
+      appendForever(partitions, records);
+    }
+    loop.passMs(1_000);
+
+    // then a batch has far more than the 21 records that it has if every partition sends at once
+    assertThat(records[0] / batches[0]).isGreaterThan(50);
+  }
+
+  private static void appendForever(List<Appender> partitions, long[] count) {
+    var unused =
+        partitions
+            .get((int) (count[0]++ % partitions.size()))
+            .append(new byte[1_024])
+            .thenRun(() -> appendForever(partitions, count));
   }
 
   @Test
