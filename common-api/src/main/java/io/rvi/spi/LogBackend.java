@@ -60,20 +60,6 @@ public interface LogBackend {
     return 0;
   }
 
-  /**
-   * The most heap that a node's logs take. Override this if most entries take less than {@link
-   * #heapBytesPerEntry}. The result must not fall when {@code heapBytes} rises.
-   *
-   * @param heapBytes the size of the node's heap
-   * @param partitions the number of logs on the node
-   * @param entries the entries of all those logs together
-   * @param recordBytes the size of a record, of which an entry has at least one
-   */
-  default long logHeapBytes(
-      Settings settings, long heapBytes, int partitions, long entries, int recordBytes) {
-    return entries * heapBytesPerEntry();
-  }
-
   /** Every setting that the backend accepts, including {@link CommonSettings}, each listed once. */
   List<Setting<?>> settings();
 

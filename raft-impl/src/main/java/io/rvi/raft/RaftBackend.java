@@ -104,13 +104,7 @@ public final class RaftBackend implements LogBackend {
 
   @Override
   public int heapBytesPerEntry() {
-    return LogHeap.CACHED_BYTES;
-  }
-
-  @Override
-  public long logHeapBytes(
-      Settings settings, long heapBytes, int partitions, long entries, int recordBytes) {
-    return LogHeap.plannedBytes(settings, heapBytes, partitions, entries, recordBytes);
+    return LogHeap.INDEXED_BYTES;
   }
 
   @Override

@@ -16,7 +16,6 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
@@ -45,25 +44,6 @@ final class FollowerAppendTest {
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final Disk disk = new Disk();
   private ScriptedGroup group;
-
-  /**
-   * A state machine that can delay the log. Ratis's log writer waits for these futures before it
-   * fsyncs or finishes a truncation.
-   */
-  private static final class Disk extends BaseStateMachine {
-    volatile CompletableFuture<Void> flush = DONE;
-    volatile CompletableFuture<Void> truncation = DONE;
-
-    @Override
-    public CompletableFuture<Void> flush(long index) {
-      return flush;
-    }
-
-    @Override
-    public CompletableFuture<Void> truncate(long index) {
-      return truncation;
-    }
-  }
 
   @BeforeEach
   void createGroup(@TempDir Path root) throws IOException {

@@ -28,13 +28,13 @@ final class FullFollowersTest {
   private static final int IN_FLIGHT = 32;
   private static final NodeId FIRST = new NodeId(1);
 
-  /** Has room for about 11,000 entries. */
+  /** Has room for about 125,000 entries. */
   private static final int SMALL_MIB = 24;
 
   private static final int LARGE_MIB = 128;
 
   /** More entries than a small heap takes, even with a follower's margin. */
-  private static final int OVERFILL = 16_000;
+  private static final int OVERFILL = 150_000;
 
   private static final Map<String, String> SETTINGS =
       Map.of(
@@ -95,7 +95,7 @@ final class FullFollowersTest {
         String ballast = "ballast" + node;
         client.createTopic(ballast, 1, 1).get();
         client.reassign(ballast, 0, List.of(new NodeId(node))).get();
-        assertFull(appendUntilRefused(client.open(ballast, 0), 100_000), "n" + node);
+        assertFull(appendUntilRefused(client.open(ballast, 0), OVERFILL), "n" + node);
       }
       ReplicatedLog moved = logLedByFirst(client, "moved");
       ReplicatedLog kept = logLedByFirst(client, "kept");
@@ -107,23 +107,6 @@ final class FullFollowersTest {
 
       client.reassign("ballast2", 0, List.of(FIRST)).get();
       await("an append to the kept topic", () -> appendUntilRefused(kept, 1).isEmpty());
-    }
-  }
-
-  /** A restart gives the first topic's replica smaller segments, whose entries count less. */
-  @Test
-  void shouldNameEqualHeapsThatFillBeforeThatOfARestartedLeader() throws Exception {
-    try (BenchNodes nodes = start(48, 48, 48);
-        LogClient client = nodes.connect()) {
-      ReplicatedLog log = logLedByFirst(client, "t");
-      client.createTopic("second", 1, 3).get();
-      await(
-          "all replicas of the second topic",
-          () -> client.describe("second").join().partitions().get(0).replicaStates().size() == 3);
-      restart(nodes, 1);
-      leadByFirst(client);
-
-      assertFull(appendUntilRefused(log, 100_000), "n[23]");
     }
   }
 

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,16 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests which appends a real follower may handle on its network thread. */
 final class RoutineAppendTest {
   @TempDir private Path root;
-
-  /** A state machine that can block Ratis's log writer. */
-  private static final class Disk extends BaseStateMachine {
-    volatile CompletableFuture<Void> flush = CompletableFuture.completedFuture(null);
-
-    @Override
-    public CompletableFuture<Void> flush(long index) {
-      return flush;
-    }
-  }
 
   @Test
   void shouldAdmitOnlyAppendsForWhichRatisNeedNotWait() throws Exception {

@@ -40,6 +40,9 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -48,7 +51,6 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.StateMachine;
-import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
@@ -89,7 +91,7 @@ final class ScriptedGroup implements AutoCloseable {
   }
 
   RaftServer.Division start(int node, int... voters) throws IOException {
-    return start(node, new BaseStateMachine(), voters);
+    return start(node, new Disk(), voters);
   }
 
   /** Starts a node, or restarts it on its files if it is running. */
@@ -101,7 +103,6 @@ final class ScriptedGroup implements AutoCloseable {
     }
     Settings resolved = Settings.resolve(RaftSettings.all(), settings);
     RaftProperties properties = RatisProperties.server(resolved, NODES, endpoints.get(node - 1));
-    RatisProperties.segments(properties, resolved, Runtime.getRuntime().maxMemory(), 1);
     // Like a node, keep Ratis from opening the stored group by itself.
     RatisProperties.storage(properties, root.resolve("none" + node));
     Parameters parameters = new Parameters();
@@ -275,6 +276,21 @@ final class ScriptedGroup implements AutoCloseable {
         .setConfigurationAsync(request)
         .get(30, TimeUnit.SECONDS)
         .isSuccess();
+  }
+
+  /** Submits a new client's write to a leader, without a connection. */
+  static CompletableFuture<RaftClientReply> write(RaftServer.Division leader) throws IOException {
+    return leader
+        .getRaftServer()
+        .submitClientRequestAsync(
+            RaftClientRequest.newBuilder()
+                .setClientId(ClientId.randomId())
+                .setServerId(leader.getId())
+                .setGroupId(leader.getMemberId().getGroupId())
+                .setCallId(1)
+                .setMessage(Message.valueOf("record"))
+                .setType(RaftClientRequest.writeRequestType())
+                .build());
   }
 
   static RaftRpcRequestProto.Builder header(int from, int to) {

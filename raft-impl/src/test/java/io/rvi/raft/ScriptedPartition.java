@@ -4,7 +4,6 @@ import static io.rvi.raft.Waits.await;
 
 import io.rvi.raft.machine.PartitionMachine;
 import io.rvi.raft.ratis.DiscardedEntries;
-import io.rvi.raft.ratis.ReplicaCaches;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.SnapshotStore;
 import io.rvi.raft.wire.AppendRequest;
@@ -51,7 +50,6 @@ public final class ScriptedPartition implements AutoCloseable {
   private static RaftServer.Division start(ScriptedGroup group) throws IOException {
     var machine = new PartitionMachine(new FollowerHost(new CompletableFuture<>()));
     RaftServer.Division replica = group.start(1, machine, 1, 2, 3);
-    ReplicaCaches.bound(replica);
     DiscardedEntries.keepNoContexts(replica);
     return replica;
   }

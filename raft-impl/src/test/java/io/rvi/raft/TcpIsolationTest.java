@@ -17,10 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.junit.jupiter.api.AfterEach;
@@ -129,7 +126,7 @@ final class TcpIsolationTest {
 
     List<CompletableFuture<RaftClientReply>> writes = new ArrayList<>();
     for (int i = 1; i <= 6; i++) {
-      writes.add(write(leader, i));
+      writes.add(ScriptedGroup.write(leader));
       int expected = Math.min(i, 3);
       await(expected + " batches", () -> batches.get() >= expected);
     }
@@ -143,21 +140,6 @@ final class TcpIsolationTest {
     for (CompletableFuture<RaftClientReply> write : writes) {
       assertThat(write.get().isSuccess()).isTrue();
     }
-  }
-
-  private static CompletableFuture<RaftClientReply> write(RaftServer.Division leader, long call)
-      throws IOException {
-    return leader
-        .getRaftServer()
-        .submitClientRequestAsync(
-            RaftClientRequest.newBuilder()
-                .setClientId(ClientId.randomId())
-                .setServerId(leader.getId())
-                .setGroupId(leader.getMemberId().getGroupId())
-                .setCallId(call)
-                .setMessage(Message.valueOf("record"))
-                .setType(RaftClientRequest.writeRequestType())
-                .build());
   }
 
   /** Sends an append request, and completes with the acknowledged index. */

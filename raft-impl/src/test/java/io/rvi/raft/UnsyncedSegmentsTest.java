@@ -25,13 +25,13 @@ final class UnsyncedSegmentsTest {
   @TempDir private Path scratch;
 
   /**
-   * The names of a partition's files, and for each fsync, the name that the synced file had at that
-   * time.
+   * The names of a partition's files, and for each fsync, the name with which the synced file was
+   * opened.
    */
   private record Syncs(List<String> files, List<String> synced) {}
 
   @Test
-  void shouldSyncTheVoteAndEachSegmentOnlyWhenItOpensAndCloses() throws Exception {
+  void shouldSyncTheVoteAndEachSegmentOnlyWhenItCloses() throws Exception {
     Syncs syncs = syncsWith(Map.of());
 
     List<String> segments =
@@ -40,8 +40,10 @@ final class UnsyncedSegmentsTest {
             .map(name -> name.replaceFirst("log_(\\d+)-\\d+", "log_inprogress_$1"))
             .toList();
     assertThat(segments).hasSizeBetween(3, APPENDS / 10);
-    assertThat(segments)
-        .allSatisfy(name -> assertThat(syncs.synced()).filteredOn(name::equals).hasSize(2));
+    assertThat(syncs.synced())
+        .filteredOn(name -> name.startsWith("log_"))
+        .containsExactlyInAnyOrderElementsOf(segments);
+    assertThat(syncs.files()).noneMatch(name -> name.startsWith("unsynced"));
     assertThat(syncs.synced()).anyMatch(name -> name.startsWith("raft-meta"));
   }
 

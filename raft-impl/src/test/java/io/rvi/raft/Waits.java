@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Helps tests wait for conditions in clusters that run in this JVM. */
-final class Waits {
+public final class Waits {
   private static final long WAIT_MAX_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** The pause between polls. Without it, a wait would take a whole core from the cluster. */
@@ -40,7 +40,7 @@ final class Waits {
    * @param what a description of the condition, for the failure message
    * @param condition the condition, which is polled repeatedly
    */
-  static void await(String what, BooleanSupplier condition) {
+  public static void await(String what, BooleanSupplier condition) {
     long start = System.nanoTime();
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime() - start).as("waiting for %s", what).isLessThan(WAIT_MAX_NANOS);

@@ -34,10 +34,7 @@ final class LogGrowthCheckTest {
 
   @TempDir private Path temp;
 
-  /** With this cache, every entry counts with its largest size. */
-  private static final String CACHED = " raft.raft.server.log.segment.cache.num.max=100000";
-
-  private static final String TIGHT = MILLION + CACHED + " nodeHeap=64MiB";
+  private static final String TIGHT = MILLION + " nodeHeap=64MiB";
 
   /** Two minutes in which a log grows by about 600 MiB. */
   private static final String RETAINED =
@@ -76,7 +73,7 @@ final class LogGrowthCheckTest {
 
   @Test
   void shouldAcceptExactlyTheHeapThatItNames() {
-    String keys = MILLION + CACHED + " saturation=0s nodeHeap=";
+    String keys = MILLION + " saturation=0s nodeHeap=";
     long needed = mebibytes(1_005_000);
 
     assertThat(check(keys + needed + "MiB").heap(GIB)).isEmpty();
@@ -91,7 +88,7 @@ final class LogGrowthCheckTest {
   @ParameterizedTest
   @ValueSource(strings = {"log.retention.bytes=64MiB", "log.retention.ms=2min"})
   void shouldAcceptALoadWhoseRetainedPartFits(String retention) {
-    String keys = MILLION + CACHED + " nodeHeap=" + Math.max(64, mebibytes(200_000)) + "MiB ";
+    String keys = MILLION + " nodeHeap=" + Math.max(64, mebibytes(200_000)) + "MiB ";
     LogGrowthCheck check = check(keys + retention);
 
     assertThat(check(keys.strip()).heap(GIB)).isPresent();
@@ -120,24 +117,24 @@ final class LogGrowthCheckTest {
   @Test
   void shouldWarnIfTheIndexCanFillBeforeRetentionDeletesAnything() {
     assertThat(
-            check(LONG + CACHED + " nodeHeap=" + mebibytes(2_076_180) + "MiB")
+            check(LONG + " nodeHeap=" + mebibytes(2_076_180) + "MiB")
                 .heap(GIB)
                 .orElseThrow()
                 .text())
         .contains("its retention keeps too much", "lower log.retention.bytes, raise nodeHeap");
-    assertThat(check(LONG + CACHED + " nodeHeap=" + mebibytes(2_300_000) + "MiB").heap(GIB))
-        .isEmpty();
+    assertThat(check(LONG + " nodeHeap=" + mebibytes(2_300_000) + "MiB").heap(GIB)).isEmpty();
   }
 
-  /** Each partition adds segments whose entries take their largest size. */
+  /** Each partition retains a segment beyond its limit. */
   @ParameterizedTest
   @CsvSource({
     "seed=1, false",
     "nodeHeap=128MiB, true",
     "log.retention.bytes=4GiB, true",
-    "raft.raft.server.log.segment.size.max=128MiB, true",
-    "raft.raft.server.log.segment.cache.num.max=20, true",
-    "partitions=24 log.retention.bytes=8MiB, true"
+    "raft.raft.server.log.segment.size.max=128MiB, false",
+    "raft.raft.server.log.segment.cache.num.max=20, false",
+    "partitions=24 log.retention.bytes=8MiB, false",
+    "partitions=48 log.retention.bytes=8MiB, true"
   })
   void shouldWarnOfTheGuidesExampleOnlyIfItsPackedIndexCanFill(String keys, boolean warns) {
     assertThat(check(LONG + " " + keys).heap(GIB).isPresent()).isEqualTo(warns);

@@ -156,9 +156,9 @@ public final class RaftParity {
         values.put(setting.key(), normalized(setting, text));
       }
     }
-    // A node derives the segment size separately for each partition that it opens.
+    // The segment size depends on the node's heap, and not on this JVM's.
     String segment = RaftSettings.SEGMENT_BYTES.key();
-    values.put(segment, settings.given().getOrDefault(segment, "derived per partition"));
+    values.put(segment, settings.given().getOrDefault(segment, "derived from the heap"));
     return values;
   }
 

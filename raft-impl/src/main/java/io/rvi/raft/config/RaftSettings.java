@@ -1,7 +1,7 @@
 package io.rvi.raft.config;
 
 import io.rvi.common.RetentionLimits;
-import io.rvi.raft.ratis.UnsyncedWrites;
+import io.rvi.raft.ratis.ReplicaLog;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -90,16 +90,15 @@ public final class RaftSettings {
       bytes(
           "raft.server.log.segment.size.max",
           "16MiB",
-          "Segment size; derived as 1/32 of the heap divided by the node's partitions,"
-              + " from 1 to 32 MiB.");
-  public static final Setting<Integer> CACHED_SEGMENTS =
+          "Segment size; derived as 1/32 of the heap, from 1 to 32 MiB.");
+  private static final Setting<Integer> CACHED_SEGMENTS =
       count(
           "raft.server.log.segment.cache.num.max",
           "1",
-          "Maximum closed segments cached per group.");
+          "Maximum segments' worth of entries that a node caches.");
   static final Setting<Boolean> BACKGROUND_FSYNC =
       flag(
-          UnsyncedWrites.KEEP_KEY,
+          ReplicaLog.BACKGROUND_FSYNC_KEY,
           "false",
           "Whether flush=none queues an fsync after each write. Not a Ratis key.");
 
@@ -149,13 +148,13 @@ public final class RaftSettings {
           bytes(
               "raft.server.log.preallocated.size",
               "256KiB",
-              "Space preallocated in a segment at a time, whose zeros the next fsync waits for; 0B"
-                  + " disables this."),
+              "Space preallocated ahead of small writes with fsync, whose zeros the next fsync waits"
+                  + " for; 0B disables this."),
           CACHED_SEGMENTS,
           bytes(
               "raft.server.log.segment.cache.size.max",
               "64MiB",
-              "Maximum bytes of closed segments cached per group."),
+              "Maximum bytes of entries that a node caches."),
           FIRST_TIMEOUT_MIN,
           FIRST_TIMEOUT_MAX,
           duration(

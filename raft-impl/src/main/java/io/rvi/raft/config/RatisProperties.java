@@ -39,7 +39,7 @@ public final class RatisProperties {
 
   private static final int MIB = 1 << 20;
 
-  /** Open segments may take 1/32 of the heap, and cached closed segments another 1/32. */
+  /** Recovery and retention read a whole segment, and a node caches one segment's worth. */
   private static final int HEAP_SHARES = 32;
 
   private static final int SEGMENT_BYTES_MIN = MIB;
@@ -63,6 +63,10 @@ public final class RatisProperties {
 
     putTimeouts(properties, settings, nodes);
     putFlush(properties, settings);
+    put(
+        properties,
+        RaftSettings.SEGMENT_BYTES,
+        segmentBytes(settings, Runtime.getRuntime().maxMemory()));
     if (RetentionLimits.of(settings).isPresent()) {
       // By default, Ratis ignores a purge of fewer than 1,024 entries.
       RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
@@ -83,21 +87,9 @@ public final class RatisProperties {
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
   }
 
-  /**
-   * Sets the segment size for the next group that a server opens.
-   *
-   * @param properties the server's properties, which Ratis rereads for each group that it opens
-   * @param heapBytes the heap size of this process
-   * @param partitions the number of partitions on the node, including the new one; at least 1
-   */
-  public static void segments(
-      RaftProperties properties, Settings settings, long heapBytes, int partitions) {
-    put(properties, RaftSettings.SEGMENT_BYTES, segmentBytes(settings, heapBytes, partitions));
-  }
-
-  /** Returns the size that {@link #segments} sets. */
-  public static int segmentBytes(Settings settings, long heapBytes, int partitions) {
-    long share = heapBytes / HEAP_SHARES / partitions;
+  /** Returns the segment size of a node with a heap of the given size. */
+  static int segmentBytes(Settings settings, long heapBytes) {
+    long share = heapBytes / HEAP_SHARES;
     int derived = (int) Math.max(SEGMENT_BYTES_MIN, Math.min(SEGMENT_BYTES_MAX, share));
     return orDerived(settings, RaftSettings.SEGMENT_BYTES, derived);
   }

@@ -1,5 +1,6 @@
 package io.rvi.raft.fence;
 
+import io.rvi.raft.ratis.Handoffs;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -13,7 +14,6 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.function.CheckedSupplier;
@@ -104,9 +104,7 @@ final class AppendFence {
       RaftServer.Division replica, AppendEntriesRequestProto request) throws IOException {
     RaftLog log = replica.getRaftLog();
     CheckedSupplier<CompletableFuture<AppendEntriesReplyProto>, IOException> deliver =
-        () ->
-            ((RaftServerAsynchronousProtocol) replica)
-                .appendEntriesAsync(withVerifiedCommit(log, request));
+        () -> Handoffs.deliver(replica, withVerifiedCommit(log, request));
     return (canAdvanceTerm(replica, request) ? exclusively(deliver) : deliver.get())
         .thenApply(reply -> withMatchIndex(log, request, reply));
   }

@@ -1,5 +1,6 @@
 package io.rvi.raft.fence;
 
+import io.rvi.raft.ratis.Handoffs;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -7,7 +8,6 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
@@ -25,14 +25,13 @@ final class ResentEntries {
   /** Delivers a request with entries. If they overlap the log, no other append may be in flight. */
   static CompletableFuture<AppendEntriesReplyProto> deliver(
       RaftServer.Division replica, AppendEntriesRequestProto request) throws IOException {
-    RaftServerAsynchronousProtocol server = (RaftServerAsynchronousProtocol) replica;
     LogEntryProto last = request.getEntries(request.getEntriesCount() - 1);
     if (replica.getRaftConf().getLogEntryIndex() <= last.getIndex()
         || !replica.getRaftLog().contains(TermIndex.valueOf(last))) {
-      return server.appendEntriesAsync(request);
+      return Handoffs.deliver(replica, request);
     }
-    return server
-        .appendEntriesAsync(
+    return Handoffs.deliver(
+            replica,
             request.toBuilder()
                 .clearEntries()
                 .setPreviousLog(TermIndex.valueOf(last).toProto())

@@ -80,8 +80,7 @@ final class SnapshotInstall {
 
   private void truncate(RaftLog log, long from) throws IOException {
     // It is safe to read all truncated entries into memory. They are not committed, so the limit on
-    // pending appends bounds their number. Reading backwards leaves the segment with the cut in the
-    // cache, where it must be until its file has been renamed.
+    // pending appends bounds their number.
     List<LogEntryProto> entries = new ArrayList<>();
     for (long index = log.getNextIndex() - 1; index >= from; index--) {
       entries.add(log.get(index));

@@ -1,7 +1,7 @@
 package io.rvi.raft.machine;
 
 import io.rvi.api.NodeId;
-import io.rvi.raft.ratis.PackedLog;
+import io.rvi.raft.ratis.ReplicaLog;
 import io.rvi.raft.ratis.VoteFile;
 import io.rvi.raft.wire.CatalogCommand;
 import io.rvi.raft.wire.ChangeRow;
@@ -47,7 +47,7 @@ public final class CatalogMachine extends BaseStateMachine {
       throws IOException {
     super.initialize(server, group, storage);
     VoteFile.install(storage, failure -> host.logFailed(group, failure));
-    PackedLog.install(server.getDivision(group), storage);
+    ReplicaLog.installForCatalog(server.getDivision(group), storage);
   }
 
   @Override

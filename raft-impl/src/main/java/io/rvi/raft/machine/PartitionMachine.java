@@ -1,7 +1,6 @@
 package io.rvi.raft.machine;
 
-import io.rvi.raft.ratis.PackedLog;
-import io.rvi.raft.ratis.UnsyncedWrites;
+import io.rvi.raft.ratis.ReplicaLog;
 import io.rvi.raft.ratis.VoteFile;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.Snapshot;
@@ -30,13 +29,12 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A partition's state machine, which assigns offsets to the records of applied batches.
  *
  * <p>The Raft log is its only store, so at startup Ratis replays all entries after the {@link
- * Snapshot}, if there is one. Ratis applies entries on one thread and runs queries on others.
+ * Snapshot}, if there is one. One thread at a time applies entries, while others run queries.
  *
  * <p>A query reports errors in its answer instead of failing, because {@code StateMachineException}
  * is the only failure that Ratis returns as a normal reply.
@@ -51,7 +49,6 @@ public final class PartitionMachine extends BaseStateMachine {
   private final UnappliedRecords unapplied = new UnappliedRecords();
   private final FailedTransfers failedTransfers = new FailedTransfers();
   private final SnapshotStore snapshots = new SnapshotStore();
-  private volatile @Nullable UnsyncedWrites unsynced;
   private volatile int batchBytesMax = Integer.MAX_VALUE;
   private volatile LifeCycle.State state = LifeCycle.State.RUNNING;
 
@@ -69,8 +66,7 @@ public final class PartitionMachine extends BaseStateMachine {
       throws IOException {
     super.initialize(server, group, storage);
     VoteFile.install(storage, failure -> host.logFailed(group, failure));
-    PackedLog.install(server.getDivision(group), storage);
-    unsynced = UnsyncedWrites.applyTo(server.getProperties()) ? new UnsyncedWrites() : null;
+    ReplicaLog.installForPartition(server.getDivision(group), storage);
     batchBytesMax =
         RaftServerConfigKeys.Log.Appender.bufferByteLimit(server.getProperties()).getSizeInt()
             - ENTRY_OVERHEAD_BYTES;
@@ -163,14 +159,6 @@ public final class PartitionMachine extends BaseStateMachine {
   @Override
   public void close() {
     snapshots.close();
-  }
-
-  @Override
-  public CompletableFuture<Void> flush(long index) {
-    UnsyncedWrites writes = unsynced;
-    return writes == null
-        ? super.flush(index)
-        : writes.beforeFlush(getServer().join(), getGroupId(), this);
   }
 
   @Override

@@ -13,9 +13,8 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads log entries without loading their segments into Ratis's cache, which would take a whole
- * segment of heap for each position that anyone reads. An instance serves one operation, and is
- * fastest for ascending indexes. Not thread-safe.
+ * Reads log entries from memory or from their files, and caches none. An instance serves one
+ * operation, and is fastest for ascending indexes. Not thread-safe.
  */
 public final class EntryReader {
   private static final int BLOCK_BYTES = 64 << 10;
@@ -50,7 +49,18 @@ public final class EntryReader {
     return entry != null ? entry : log.get(index);
   }
 
-  private @Nullable LogEntryProto stored(long index) {
+  /** Reads an entry from its file, or returns null if that fails. */
+  @Nullable LogEntryProto stored(long index) {
+    LogEntryProto entry = attempt(index);
+    if (entry == null) {
+      // The block may be older than the entry, or the file may have been renamed just now.
+      source = null;
+      entry = attempt(index);
+    }
+    return entry;
+  }
+
+  private @Nullable LogEntryProto attempt(long index) {
     Segment segment = Segment.at(log, index);
     OptionalLong position = segment == null ? OptionalLong.empty() : segment.position(index);
     if (segment == null || position.isEmpty()) {
@@ -91,7 +101,7 @@ public final class EntryReader {
   }
 
   private void load(Segment segment, long position, long bytesMax) throws IOException {
-    try (RandomAccessFile file = new RandomAccessFile(segment.file(), "r")) {
+    try (RandomAccessFile file = segment.open()) {
       byte[] bytes = new byte[(int) Math.max(0, Math.min(bytesMax, file.length() - position))];
       file.seek(position);
       file.readFully(bytes);

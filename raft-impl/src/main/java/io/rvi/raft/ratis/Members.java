@@ -1,16 +1,18 @@
 package io.rvi.raft.ratis;
 
 import java.io.File;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogCache;
@@ -18,6 +20,7 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.common.cache.Cache;
+import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.AwaitToRun;
 import org.apache.ratis.util.BiWeakValueCache;
 import org.apache.ratis.util.MemoizedSupplier;
@@ -33,16 +36,23 @@ final class Members {
 
   // The log writer
   private final Class<?> worker = hidden("server.raftlog.segmented.SegmentedRaftLogWorker");
-  private final Class<?> channel = hidden("server.raftlog.segmented.BufferedWriteChannel");
+  final Class<?> rollTask =
+      hidden("server.raftlog.segmented.SegmentedRaftLogWorker$FinalizeLogSegment");
+  final Class<?> startTask =
+      hidden("server.raftlog.segmented.SegmentedRaftLogWorker$StartLogSegment");
+  final Class<?> truncateTask =
+      hidden("server.raftlog.segmented.SegmentedRaftLogWorker$TruncateLog");
   final PrivateField<Object> logWorker =
       new PrivateField<>(SegmentedRaftLog.class, "fileLogWorker", Object.class);
-  final PrivateField<Object> segmentStream = new PrivateField<>(worker, "out", Object.class);
-  final PrivateField<Object> segmentChannel =
-      new PrivateField<>(SegmentedRaftLogOutputStream.class, "out", Object.class);
-  final PrivateField<Boolean> forced = new PrivateField<>(channel, "forced", boolean.class);
-  final PrivateField<?> pendingFlush =
-      new PrivateField<>(channel, "flushFuture", AtomicReference.class);
-  final PrivateMethod<Void> flushBuffer = new PrivateMethod<>(channel, "flushBuffer", void.class);
+  final PrivateField<Object> writerQueue = new PrivateField<>(worker, "queue", Object.class);
+  final PrivateField<SegmentedRaftLogOutputStream> segmentStream =
+      new PrivateField<>(worker, "out", SegmentedRaftLogOutputStream.class);
+  final PrivateField<ByteBuffer> writeBuffer =
+      new PrivateField<>(worker, "writeBuffer", ByteBuffer.class);
+  private final Class<?> task = hidden("server.raftlog.segmented.SegmentedRaftLog$Task");
+  final PrivateMethod<Object> taskResult = new PrivateMethod<>(task, "getFuture", Object.class);
+  final PrivateMethod<Integer> taskBytes =
+      new PrivateMethod<>(task, "getSerializedSize", int.class);
 
   // Elections
   private final Class<?> timers = hidden("server.impl.DivisionPropertiesImpl");
@@ -69,8 +79,6 @@ final class Members {
   // The log's list of segments
   private final Class<?> list =
       hidden("server.raftlog.segmented.SegmentedRaftLogCache$LogSegmentList");
-  final PrivateField<ReentrantReadWriteLock> logLock =
-      new PrivateField<>(RaftLogBase.class, "lock", ReentrantReadWriteLock.class);
   final PrivateField<AwaitToRun> eviction =
       new PrivateField<>(SegmentedRaftLog.class, "cacheEviction", AwaitToRun.class);
   final PrivateField<SegmentedRaftLogCache> logCache =
@@ -87,18 +95,9 @@ final class Members {
   // One segment
   final PrivateField<Long> startIndex =
       new PrivateField<>(LogSegment.class, "startIndex", long.class);
-  final PrivateField<Long> endIndex = new PrivateField<>(LogSegment.class, "endIndex", long.class);
-  final PrivateField<Long> fileBytes =
-      new PrivateField<>(LogSegment.class, "totalFileSize", long.class);
   final PrivateMethod<File> file = new PrivateMethod<>(LogSegment.class, "getFile", File.class);
-  final PrivateMethod<Boolean> hasCache =
-      new PrivateMethod<>(LogSegment.class, "hasCache", boolean.class);
-  final PrivateMethod<LogEntryProto> cachedEntry =
-      new PrivateMethod<>(
-          LogSegment.class, "getEntryFromCache", LogEntryProto.class, TermIndex.class);
-  final PrivateMethod<Void> evict = new PrivateMethod<>(LogSegment.class, "evictCache", void.class);
-  final PrivateMethod<Object> findRecord =
-      new PrivateMethod<>(LogSegment.class, "getLogRecord", Object.class, long.class);
+  final PrivateField<? super Map<TermIndex, LogEntryProto>> entryCache =
+      new PrivateField<>(LogSegment.class, "entryCache", Map.class);
 
   // A segment's index
   private final Class<?> index = hidden("server.raftlog.segmented.LogSegment$Records");
@@ -133,6 +132,24 @@ final class Members {
       new PrivateMethod<>(replica, "submitUpdateCommitEvent", void.class);
   final PrivateMethod<Boolean> adoptVoters =
       new PrivateMethod<>(state, "setRaftConf", boolean.class, LogEntryProto.class);
+
+  // Work that Ratis would hand to another thread
+  private final Class<?> leader = hidden("server.impl.LeaderStateImpl");
+  private final Class<?> applier = hidden("server.impl.StateMachineUpdater");
+  final PrivateField<ExecutorService> serverPool =
+      new PrivateField<>(replica, "serverExecutor", ExecutorService.class);
+  final PrivateField<Object> role = new PrivateField<>(replica, "role", Object.class);
+  final PrivateMethod<Object> leaderState =
+      new PrivateMethod<>(hidden("server.impl.RoleInfo"), "getLeaderState", Object.class);
+  final PrivateMethod<Void> commit = new PrivateMethod<>(leader, "updateCommit", void.class);
+  final PrivateMethod<Boolean> isTransferring =
+      new PrivateMethod<>(replica, "isSteppingDown", boolean.class);
+  final PrivateField<Object> updater =
+      new PrivateField<>(state, "stateMachineUpdater", Object.class);
+  final PrivateField<AwaitForSignal> commitSignal =
+      new PrivateField<>(applier, "awaitForSignal", AwaitForSignal.class);
+  final PrivateMethod<Object> apply =
+      new PrivateMethod<>(applier, "applyLog", Object.class, CompletableFuture.class);
 
   private Members() throws ReflectiveOperationException {}
 

@@ -43,30 +43,41 @@ public final class RoutineAppends {
    * Takes no lock.
    */
   public boolean test(RaftServer.Division replica, Object append) {
+    if (!(append instanceof AppendEntriesRequestProto request)) {
+      return isReadyLeader(replica);
+    }
     DivisionInfo info = replica.getInfo();
-    if (info.getLifeCycleState() != LifeCycle.State.RUNNING) {
+    try {
+      return info.getLifeCycleState() == LifeCycle.State.RUNNING
+          && info.isFollower()
+          && info.getCurrentTerm() == request.getLeaderTerm()
+          && info.getLeaderId() != null
+          && request.getEntriesCount() < room(replica.getRaftLog())
+          && (request.getEntriesCount() == 0
+              || request.getEntries(0).getIndex() == replica.getRaftLog().getNextIndex())
+          && !conflicts(replica.getRaftLog(), request);
+    } catch (IllegalStateException closed) {
       return false;
     }
+  }
+
+  /** Whether a replica leads, and no holder of its lock waits. Takes no lock. */
+  boolean isReadyLeader(RaftServer.Division replica) {
+    DivisionInfo info = replica.getInfo();
     try {
-      RaftLog log = replica.getRaftLog();
-      long next = log.getNextIndex();
-      long room = backlogMax - (next - 1 - log.getFlushIndex());
-      if (append instanceof AppendEntriesRequestProto request) {
-        return info.isFollower()
-            && info.getCurrentTerm() == request.getLeaderTerm()
-            && info.getLeaderId() != null
-            && request.getEntriesCount() < room
-            && (request.getEntriesCount() == 0 || request.getEntries(0).getIndex() == next)
-            && !conflicts(log, request);
-      }
       // Exclude a leader that was removed from the voters, because Ratis makes it sleep before it
       // shuts down, and it holds its lock meanwhile.
-      return info.isLeaderReady()
-          && room > 0
+      return info.getLifeCycleState() == LifeCycle.State.RUNNING
+          && info.isLeaderReady()
+          && room(replica.getRaftLog()) > 0
           && replica.getRaftConf().getPeer(replica.getId()) != null;
     } catch (IllegalStateException closed) {
       return false;
     }
+  }
+
+  private long room(RaftLog log) {
+    return backlogMax - (log.getNextIndex() - 1 - log.getFlushIndex());
   }
 
   /**

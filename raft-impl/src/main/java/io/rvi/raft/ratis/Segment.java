@@ -1,17 +1,21 @@
 package io.rvi.raft.ratis;
 
+import io.rvi.raft.storage.SegmentFile;
 import java.io.File;
-import java.util.List;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentNavigableMap;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.jspecify.annotations.Nullable;
 
-/** A view of Ratis's hidden record of one log segment. No method touches the disk. */
+/** A view of Ratis's hidden record of one log segment. Only {@link #open} touches the disk. */
 record Segment(LogSegment hidden) {
   private static final Members RATIS = Members.get();
 
@@ -21,65 +25,62 @@ record Segment(LogSegment hidden) {
     return found == null ? null : new Segment(found);
   }
 
-  /** Returns the closed segments, oldest first. Takes no lock. */
-  static Stream<Segment> closed(RaftLog log) {
-    return ((List<?>) RATIS.segmentList.get(RATIS.closedSegments.get(RATIS.logCache.get(log))))
-        .stream().map(segment -> new Segment((LogSegment) segment));
-  }
-
-  /** Returns the number of entries in the segment that has the most. Takes no lock. */
-  static long entriesMax(RaftLog log) {
-    LogSegment open = RATIS.openSegment.getOrNull(RATIS.logCache.get(log));
-    return Stream.concat(Stream.ofNullable(open).map(Segment::new), closed(log))
-        .mapToLong(Segment::entries)
-        .max()
-        .orElse(0);
-  }
-
-  /** Whether any of the entries is in memory. */
-  boolean hasCache() {
-    return Boolean.TRUE.equals(RATIS.hasCache.call(hidden));
+  /** Returns the segment that takes the next entries, or null if a new one must begin. */
+  static @Nullable Segment inProgress(RaftLog log) {
+    LogSegment found = RATIS.openSegment.getOrNull(RATIS.logCache.get(log));
+    return found == null ? null : new Segment(found);
   }
 
   /** Returns an entry if it is in memory. */
   @Nullable LogEntryProto cached(TermIndex entry) {
-    return RATIS.cachedEntry.call(hidden, entry);
+    return entries() instanceof SegmentEntries own ? own.cached(entry) : null;
+  }
+
+  Object entries() {
+    return RATIS.entryCache.get(hidden);
+  }
+
+  void replaceEntries(Map<TermIndex, LogEntryProto> entries) {
+    RATIS.entryCache.set(hidden, entries);
+  }
+
+  @SuppressWarnings("unchecked") // Ratis's class of records is hidden.
+  ConcurrentNavigableMap<Long, Object> records() {
+    return (ConcurrentNavigableMap<Long, Object>) RATIS.recordMap.get(RATIS.records.get(hidden));
+  }
+
+  /**
+   * Packs the index. The caller must hold the log's lock. A reader may finish its lookup in the
+   * previous index, which stays whole.
+   */
+  void pack() {
+    RATIS.recordMap.set(RATIS.records.get(hidden), PackedRecords.of(records()));
   }
 
   /** Returns the position of an entry in the file, or empty if the segment has no such entry. */
   OptionalLong position(long index) {
-    Object record = RATIS.findRecord.call(hidden, index);
+    Object record = records().get(index);
     return record == null
         ? OptionalLong.empty()
         : OptionalLong.of(RATIS.recordPosition.get(record));
   }
 
-  boolean contains(long index) {
-    return RATIS.startIndex.get(hidden) <= index && index <= lastIndex();
+  long firstIndex() {
+    return RATIS.startIndex.get(hidden);
   }
 
-  boolean isEmpty() {
-    return entries() <= 0;
-  }
-
-  private long entries() {
-    return lastIndex() - RATIS.startIndex.get(hidden) + 1;
-  }
-
-  long lastIndex() {
-    return RATIS.endIndex.get(hidden);
-  }
-
-  long bytes() {
-    return RATIS.fileBytes.get(hidden);
-  }
-
-  /** The file has this name only once the log's writer has caught up with a roll or truncation. */
-  File file() {
-    return Objects.requireNonNull(RATIS.file.call(hidden));
-  }
-
-  void evict() {
-    RATIS.evict.call(hidden);
+  /** Opens the file for reading, even if the writer has yet to rename it after a roll or a cut. */
+  RandomAccessFile open() throws IOException {
+    File file = Objects.requireNonNull(RATIS.file.call(hidden));
+    try {
+      return new RandomAccessFile(file, "r");
+    } catch (FileNotFoundException notRenamed) {
+      for (SegmentFile other : SegmentFile.of(file.getParentFile().getParentFile().toPath())) {
+        if (other.firstIndex() == firstIndex()) {
+          return new RandomAccessFile(other.path().toFile(), "r");
+        }
+      }
+      throw notRenamed;
+    }
   }
 }

@@ -1,6 +1,5 @@
 package io.rvi.raft.replica;
 
-import io.rvi.raft.ratis.ReplicaCaches;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,8 +35,7 @@ public final class GroupCloser {
   /**
    * Returns once all groups are closed and their {@link RoleThreads} have exited, or on timeout.
    *
-   * @param groups divisions, or a whole server. Close a server's open divisions first, because
-   *     Ratis {@linkplain ReplicaCaches#stopEvicting can deadlock} when it closes them itself.
+   * @param groups divisions, or a whole server
    */
   public void closeAll(List<? extends Closeable> groups) {
     List<Thread> closing =
@@ -61,9 +59,6 @@ public final class GroupCloser {
 
   private void close(Closeable group) {
     try {
-      if (group instanceof RaftServer.Division division) {
-        ReplicaCaches.stopEvicting(division);
-      }
       group.close();
       endRoleThreads(group);
     } catch (IOException e) {

@@ -3,8 +3,6 @@ package io.rvi.raft.replica;
 import static io.rvi.raft.replica.GroupRecovery.openFailure;
 
 import io.rvi.api.NodeId;
-import io.rvi.raft.config.RatisProperties;
-import io.rvi.raft.ratis.ReplicaCaches;
 import io.rvi.raft.storage.GroupEntry;
 import io.rvi.raft.storage.GroupRegistry;
 import io.rvi.raft.storage.LogDamage;
@@ -13,6 +11,7 @@ import io.rvi.raft.storage.NodeDirectory;
 import io.rvi.raft.storage.PendingTruncation;
 import io.rvi.raft.storage.RefillMarker;
 import io.rvi.raft.storage.Remedies;
+import io.rvi.raft.storage.UnsyncedSegments;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeSpec;
@@ -273,19 +272,17 @@ public final class LocalReplicas {
     CommitPoint committed = loadCommitPoint(entry);
     try {
       PendingTruncation.finishAll(home, committed.get().getIndex());
+      newest.beforeRecovery(id, home);
+      new UnsyncedSegments(home).recover();
       GroupRecovery.repairLog(entry, home);
       newest.beforeOpening(id, home);
     } catch (IOException e) {
       throw openFailure(entry, home, e);
     }
-    int partitions = Math.max(1, registry.entries().size() - 1); // Excludes the catalog.
-    RatisProperties.segments(
-        server.getProperties(), spec.settings(), Runtime.getRuntime().maxMemory(), partitions);
     RaftGroup group = RaftGroup.valueOf(id, entry.replicas().stream().map(this::peer).toList());
     GroupManagementRequest request =
         GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false);
     manage(entry, request);
-    division(id).ifPresent(ReplicaCaches::bound);
     division(id).ifPresent(committed::follow);
     register(entry.as(GroupEntry.State.CREATED));
   }

@@ -1,15 +1,10 @@
 package io.rvi.raft.replica;
 
 import io.rvi.api.NodeId;
-import io.rvi.raft.config.RaftSettings;
-import io.rvi.raft.config.RatisProperties;
-import io.rvi.raft.ratis.ReplicaCaches;
-import io.rvi.spi.Settings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
@@ -17,23 +12,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stops a node's logs from filling the heap. Every retained log entry has an index entry on the
- * heap, and takes much more while its segment is open or cached.
+ * heap.
  *
  * <p>This class counts entries instead of asking the garbage collector, whose figures include
  * garbage. The limit is therefore the same in every run and after a restart. Thread-safe.
  */
 public final class LogHeap {
   /**
-   * The heap bytes of an entry in the packed index and the state machine's index together. This and
-   * {@link #CACHED_BYTES} are {@code LogIndexBench}'s figures, rounded up.
+   * The heap bytes of an entry in the packed index and the state machine's index together. This is
+   * {@code LogIndexBench}'s figure, rounded up.
    */
-  static final int INDEXED_BYTES = 40;
-
-  /** The heap bytes of an entry of an open or cached segment, beyond its size on the disk. */
-  public static final int CACHED_BYTES = 440;
-
-  /** The least that a segment holds for an entry beside its record: two headers and a checksum. */
-  private static final int STORED_OVERHEAD_BYTES = 64;
+  public static final int INDEXED_BYTES = 40;
 
   private static final Logger LOG = LoggerFactory.getLogger(LogHeap.class);
 
@@ -53,14 +42,10 @@ public final class LogHeap {
    */
   private static final AtomicLong ENTRIES_IN_JVM = new AtomicLong();
 
-  /** The heap bytes that those entries can take. */
-  private static final AtomicLong BYTES_IN_JVM = new AtomicLong();
-
   private final NodeId node;
   private final long heapBytes;
   private final long bytesMax;
   private long ownEntries;
-  private long ownBytes;
   private boolean wasFull;
 
   /**
@@ -73,40 +58,17 @@ public final class LogHeap {
     this.bytesMax = Math.max(heapBytes / 8, (heapBytes - RESERVED_BYTES) / 3 * 2);
   }
 
-  /** Returns the most that {@link #update} will count for the logs of a planned load. */
-  public static long plannedBytes(
-      Settings settings, long heapBytes, int partitions, long entries, int recordBytes) {
-    // Partitions are opened one by one, and each keeps the segment size of that time.
-    long segmentBytes =
-        IntStream.rangeClosed(1, partitions)
-            .mapToLong(open -> RatisProperties.segmentBytes(settings, heapBytes, open))
-            .sum();
-    long segmentEntries = partitions + segmentBytes / (recordBytes + STORED_OVERHEAD_BYTES);
-    long segments = ReplicaCaches.segmentsInMemory(settings.get(RaftSettings.CACHED_SEGMENTS));
-    return bytes(entries, Math.min(entries, segments * segmentEntries));
-  }
-
-  private static long bytes(long entries, long cached) {
-    return cached * CACHED_BYTES + (entries - cached) * INDEXED_BYTES;
-  }
-
   /**
    * Counts the entries of the node's open replicas. A node that is stopping passes an empty list.
    */
   public synchronized void update(List<RaftServer.Division> open) {
     long entries = 0;
-    long bytes = 0;
     for (RaftServer.Division replica : open) {
       RaftLog log = replica.getRaftLog();
-      long retained = log.getFlushIndex() - log.getSnapshotIndex();
-      long cached = ReplicaCaches.cachedEntriesMax(replica, retained);
-      entries += retained;
-      bytes += bytes(retained, cached);
+      entries += log.getFlushIndex() - log.getSnapshotIndex();
     }
     ENTRIES_IN_JVM.addAndGet(entries - ownEntries);
-    BYTES_IN_JVM.addAndGet(bytes - ownBytes);
     ownEntries = entries;
-    ownBytes = bytes;
     Optional<String> refusal = refusalAsLeader();
     if (!wasFull) {
       refusal.ifPresent(LOG::warn);
@@ -131,8 +93,7 @@ public final class LogHeap {
   }
 
   private Optional<String> refusalFrom(long limitBytes) {
-    long bytes = BYTES_IN_JVM.get();
-    if (bytes < limitBytes) {
+    if (ENTRIES_IN_JVM.get() * INDEXED_BYTES < limitBytes) {
       return Optional.empty();
     }
     return Optional.of(
@@ -143,6 +104,6 @@ public final class LogHeap {
                 + " log.retention.bytes or log.retention.ms that keeps fewer",
             node,
             heapBytes >> 20,
-            Math.round((double) ENTRIES_IN_JVM.get() * bytesMax / bytes)));
+            bytesMax / INDEXED_BYTES));
   }
 }

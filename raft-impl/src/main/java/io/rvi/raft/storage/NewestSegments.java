@@ -84,9 +84,18 @@ public final class NewestSegments {
         ? Optional.empty()
         : Optional.of(
             new LogDamage(
-                home.resolve("current").resolve("log_inprogress_" + noted),
+                SegmentFile.inProgress(home, noted).path(),
                 noted,
                 "the newest segment of the log is missing"));
+  }
+
+  /** Moves a closed group's marker out of the files that a power loss has cut off from its log. */
+  public synchronized void beforeRecovery(RaftGroupId id, Path home) throws IOException {
+    List<SegmentFile> lost = RetainedLog.read(home).lost();
+    if (!lost.isEmpty()) {
+      marked.put(id, read(id));
+      beforeTruncation(id, home, lost.get(0).firstIndex());
+    }
   }
 
   /**

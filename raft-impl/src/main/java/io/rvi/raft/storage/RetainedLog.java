@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The files that make up a group's log: the snapshot, if any, and the segments after it.
@@ -14,9 +15,14 @@ import java.util.Optional;
  *
  * @param segments in index order; gaps and overlaps are not checked here
  * @param obsolete the segments that the snapshot replaces, but that still exist
+ * @param lost the files after an {@linkplain UnsyncedSegments unsynced segment} that a power loss
+ *     has shortened. That segment counts as the open one, whatever its name.
  */
 public record RetainedLog(
-    Optional<Snapshot> snapshot, List<SegmentFile> segments, List<SegmentFile> obsolete) {
+    Optional<Snapshot> snapshot,
+    List<SegmentFile> segments,
+    List<SegmentFile> obsolete,
+    List<SegmentFile> lost) {
   /** Lists the log of the group whose directory is {@code home}. */
   public static RetainedLog read(Path home) throws IOException {
     // List the segments before reading the snapshot, so that a concurrent purge cannot look like a
@@ -29,7 +35,15 @@ public record RetainedLog(
     for (SegmentFile file : files) {
       (file.firstIndex() < first && lastIndex(file) < first ? obsolete : segments).add(file);
     }
-    return new RetainedLog(snapshot, segments, obsolete);
+    OptionalInt shortened = new UnsyncedSegments(home).firstShortened(segments);
+    if (shortened.isEmpty()) {
+      return new RetainedLog(snapshot, segments, obsolete, List.of());
+    }
+    int at = shortened.getAsInt();
+    List<SegmentFile> kept = new ArrayList<>(segments.subList(0, at));
+    kept.add(
+        new SegmentFile(segments.get(at).path(), segments.get(at).firstIndex(), Optional.empty()));
+    return new RetainedLog(snapshot, kept, obsolete, segments.subList(at + 1, segments.size()));
   }
 
   /** The index at which the first segment must begin. */

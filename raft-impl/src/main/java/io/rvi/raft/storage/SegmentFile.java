@@ -3,6 +3,7 @@ package io.rvi.raft.storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,6 +40,17 @@ public record SegmentFile(Path path, long firstIndex, Optional<Long> lastIndex) 
     }
     files.sort(Comparator.comparingLong(SegmentFile::firstIndex));
     return files;
+  }
+
+  /** Returns the open segment that begins at an index, whether or not its file exists. */
+  public static SegmentFile inProgress(Path group, long firstIndex) {
+    Path path = group.resolve("current").resolve("log_inprogress_" + firstIndex);
+    return new SegmentFile(path, firstIndex, Optional.empty());
+  }
+
+  /** Creates the file with its header, without an fsync. Fails if it exists. */
+  public void create() throws IOException {
+    Files.write(path, SegmentScanner.HEADER, StandardOpenOption.CREATE_NEW);
   }
 
   private static Optional<SegmentFile> parse(Path path) {

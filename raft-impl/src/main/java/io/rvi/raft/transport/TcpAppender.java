@@ -8,6 +8,7 @@ import io.rvi.raft.fence.SnapshotMessages;
 import io.rvi.raft.link.Frame;
 import io.rvi.raft.link.NetworkThread;
 import io.rvi.raft.ratis.EntryReader;
+import io.rvi.raft.ratis.Handoffs;
 import io.rvi.raft.storage.Snapshot;
 import io.rvi.raft.storage.SnapshotStore;
 import java.io.IOException;
@@ -52,9 +53,8 @@ import org.slf4j.LoggerFactory;
  * appender's {@linkplain SendTurns turn}. A follower whose backlog has been deleted gets the
  * snapshot.
  *
- * <p>Ratis sends a message after each commit to announce it. This appender advances the announced
- * commit index only once per timer tick, so that followers apply entries in batches. The index is
- * sent with the next entries, or with a heartbeat if no entries are sent for a whole tick.
+ * <p>Ratis sends a message after each commit to announce it. This appender sends the commit index
+ * with the next entries, or with a heartbeat if no entries are sent for a whole tick.
  */
 final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
   private static final Logger LOG = LoggerFactory.getLogger(TcpAppender.class);
@@ -77,7 +77,6 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
   private final Pipeline pipeline;
   private OptionalLong readingSinceNanos = OptionalLong.empty();
   private boolean awaitsRead;
-  private long commitAtTick = RaftLog.INVALID_LOG_INDEX;
   private long commitSent = RaftLog.INVALID_LOG_INDEX;
   private long followerCommit = RaftLog.INVALID_LOG_INDEX;
   private boolean sentSinceTick;
@@ -208,8 +207,8 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
     // Report the follower's commit index once per tick and not per reply. No append waits for this
     // report, and reporting per reply would double the cost of handling a reply.
     getLeaderState().onFollowerCommitIndex(follower, followerCommit);
-    commitAtTick = getRaftLog().getLastCommittedIndex();
-    boolean announcesCommit = !sentSinceTick && pipeline.isIdle() && commitSent < commitAtTick;
+    long committed = getRaftLog().getLastCommittedIndex();
+    boolean announcesCommit = !sentSinceTick && pipeline.isIdle() && commitSent < committed;
     sentSinceTick = false;
     if (announcesCommit
         || times.isDue(
@@ -279,9 +278,7 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
       sendSnapshot(next, snapshots.latest().orElseThrow());
       return false;
     }
-    // The newest entry is always in memory, and Ratis's own lookup is the fastest.
-    Source memory = next == end - 1 ? getRaftLog()::get : new EntryReader(getRaftLog())::cached;
-    List<LogEntryProto> cached = read(next, end, memory);
+    List<LogEntryProto> cached = read(next, end, new EntryReader(getRaftLog())::cached);
     if (!cached.isEmpty()) {
       send(cached);
       return getFollower().getNextIndex() > next;
@@ -399,7 +396,7 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
               callId.getAndIncrement(),
               pipeline.verifies(entries.size()) ? getPrevious(next) : null,
               entries,
-              commitAtTick,
+              getRaftLog().getLastCommittedIndex(),
               getLeaderState().isFollowerBootstrapping(follower));
       CodeInjectionForTesting.execute(
           TcpServer.ON_SEND, getServer().getId(), follower.getId(), request);
@@ -452,7 +449,7 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
     if (reply.getResult() == AppendResult.SUCCESS) {
       pipeline.accepted(sent, now);
       if (follower.updateMatchIndex(reply.getMatchIndex())) {
-        getLeaderState().onFollowerSuccessAppendEntries(follower);
+        Handoffs.acknowledged(getServer(), getLeaderState(), follower);
       }
       followerCommit = reply.getFollowerCommit();
     } else if (reply.getResult() == AppendResult.INCONSISTENCY) {

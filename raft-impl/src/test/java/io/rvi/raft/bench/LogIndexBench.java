@@ -22,62 +22,39 @@ final class LogIndexBench {
 
   public static void main(String[] arguments) throws IOException {
     Path directory = Files.createDirectories(Path.of(arguments[0]));
-    // An evicted segment keeps the empty table of its cache. With this size, the table has just
-    // doubled.
-    measure(directory, "970KiB", false);
-    measure(directory, "1GiB", true);
+    // A segment keeps the empty table of its cache. With this size, the table has just doubled.
+    measure(directory, "970KiB");
+    measure(directory, "16MiB");
     System.exit(0);
   }
 
-  private static void measure(Path directory, String segment, boolean isCached) throws IOException {
+  private static void measure(Path directory, String segment) throws IOException {
     Path root = Files.createTempDirectory(directory, "log");
     try (var partition =
         new ScriptedPartition(root, Map.of("raft.server.log.segment.size.max", segment))) {
-      Sample before = fill(partition, isCached);
-      Sample after = fill(partition, isCached);
+      Sample before = fill(partition);
+      Sample after = fill(partition);
       partition.restart();
-      Sample restarted = settle(partition, isCached);
+      Sample restarted = fill(partition);
       System.out.printf(
           Locale.ROOT,
-          "%s entry, in segments of %s: %.1f bytes, and %.1f after a restart%n",
-          isCached ? "cached" : "indexed",
+          "an entry, in segments of %s: %.1f bytes, and %.1f after a restart%n",
           segment,
-          after.bytesPerEntrySince(before, isCached),
-          restarted.bytesPerEntrySince(before, isCached));
+          after.bytesPerEntrySince(before),
+          restarted.bytesPerEntrySince(before));
     }
   }
 
-  private static Sample fill(ScriptedPartition partition, boolean isCached) throws IOException {
+  /** Appends and applies enough entries to fill the cache, which thus counts in no difference. */
+  private static Sample fill(ScriptedPartition partition) throws IOException {
     partition.appendSmallest(ENTRIES);
-    return settle(partition, isCached);
+    partition.commitInNewTerm();
+    return new Sample(partition.log().getNextIndex(), Footprint.now().heapBytes());
   }
 
-  /** Applies the log, and then has either all of it or almost none of it in memory. */
-  private static Sample settle(ScriptedPartition partition, boolean isCached) throws IOException {
-    if (isCached) {
-      partition.appendSmallest(1);
-      partition.awaitApplied(partition.log().getNextIndex() - 1);
-    } else {
-      for (int rolls = 0; rolls < 3; rolls++) {
-        partition.commitInNewTerm();
-      }
-    }
-    return Sample.of(partition);
-  }
-
-  private record Sample(long entries, long heapBytes, long fileBytes) {
-    static Sample of(ScriptedPartition partition) throws IOException {
-      long fileBytes = 0;
-      for (var segment : partition.segments()) {
-        fileBytes += Files.size(segment.path());
-      }
-      return new Sample(partition.log().getNextIndex(), Footprint.now().heapBytes(), fileBytes);
-    }
-
-    /** Leaves out the size of a cached entry on the disk, which the segments' own bound covers. */
-    double bytesPerEntrySince(Sample before, boolean isCached) {
-      long stored = isCached ? fileBytes - before.fileBytes : 0;
-      return (double) (heapBytes - before.heapBytes - stored) / (entries - before.entries);
+  private record Sample(long entries, long heapBytes) {
+    double bytesPerEntrySince(Sample before) {
+      return (double) (heapBytes - before.heapBytes) / (entries - before.entries);
     }
   }
 }

@@ -1,7 +1,6 @@
 /**
  * Manually run benchmarks of this backend's memory footprint and restart time. {@code
- * docs/internals/testing.md} shows how to run such programs, and {@code
- * docs/internals/footprint.md} has the footprint figures.
+ * CONTRIBUTING.md} shows how to run such programs.
  */
 @NullMarked
 package io.rvi.raft.bench;

@@ -39,22 +39,18 @@ final class RatisPropertiesTest {
   }
 
   @Test
-  void shouldGiveLogFilesAShareOfTheHeapThatPartitionsDivide() {
+  void shouldGiveASegmentAShareOfTheHeap() {
     long heap = 512L << 20;
 
-    assertThat(segmentMib(heap, 1, Map.of())).isEqualTo(16);
-    assertThat(segmentMib(heap, 4, Map.of())).isEqualTo(4);
-    assertThat(segmentMib(heap, 200, Map.of())).isEqualTo(1);
-    assertThat(segmentMib(heap << 6, 1, Map.of())).isEqualTo(32);
-    assertThat(segmentMib(heap, 4, Map.of("raft.server.log.segment.size.max", "64MiB")))
-        .isEqualTo(64);
+    assertThat(segmentMib(heap, Map.of())).isEqualTo(16);
+    assertThat(segmentMib(heap >> 6, Map.of())).isEqualTo(1);
+    assertThat(segmentMib(heap << 6, Map.of())).isEqualTo(32);
+    assertThat(segmentMib(heap, Map.of("raft.server.log.segment.size.max", "64MiB"))).isEqualTo(64);
   }
 
-  private static long segmentMib(long heapBytes, int partitions, Map<String, String> given) {
-    RaftProperties properties = server(given);
-    Settings settings = Settings.resolve(RaftSettings.all(), given);
-    RatisProperties.segments(properties, settings, heapBytes, partitions);
-    return RaftServerConfigKeys.Log.segmentSizeMax(properties).getSize() >> 20;
+  private static long segmentMib(long heapBytes, Map<String, String> given) {
+    return RatisProperties.segmentBytes(Settings.resolve(RaftSettings.all(), given), heapBytes)
+        >> 20;
   }
 
   @Test

@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.jspecify.annotations.Nullable;
@@ -50,13 +52,19 @@ final class PackedRecordsTest {
     long first = random.nextLong(1L << 40);
     int size = 1 + random.nextInt(100);
     var plain = new ConcurrentSkipListMap<Long, Object>();
+    ConcurrentNavigableMap<Long, Object> grown = PackedRecords.of(plain);
     long position = 8;
     for (long index = first; index < first + size; index++) {
-      plain.put(index, RATIS.newRecord.create(position, entry(seed, index, random.nextInt(4))));
+      Object record = RATIS.newRecord.create(position, entry(seed, index, random.nextInt(4)));
+      plain.put(index, record);
+      grown.put(index, record);
       position += 1 + random.nextInt(1 << 24);
     }
 
-    NavigableMap<Long, Object> packed = PackedRecords.of(plain);
+    Object repeated = Objects.requireNonNull(plain.get(first));
+    // A segment is packed either when it is loaded, or while it is open and again when it closes.
+    ConcurrentNavigableMap<Long, Object> packed = PackedRecords.of(seed % 2 == 0 ? plain : grown);
+    assertThatIllegalStateException().isThrownBy(() -> packed.put(first, repeated));
 
     assertThat(packed.getClass()).isEqualTo(PackedRecords.class);
     for (int step = 0; step <= size; step++) {
@@ -74,14 +82,12 @@ final class PackedRecordsTest {
         assertThat(view(packed.pollLastEntry())).isEqualTo(view(plain.pollLastEntry()));
       }
     }
-    assertThatIllegalStateException().isThrownBy(() -> packed.put(first, "a record"));
   }
 
   @ParameterizedTest
   @CsvSource({"2, 100", "1, 2147483648"})
   void shouldLeaveAnIndexThatItCannotRepresent(long lastTerm, long lastPosition) {
     var plain = new ConcurrentSkipListMap<Long, Object>();
-    assertThat(PackedRecords.of(plain)).isSameAs(plain);
     plain.put(0L, RATIS.newRecord.create(8L, entry(1, 0, 0)));
     plain.put(1L, RATIS.newRecord.create(lastPosition, entry(lastTerm, 1, 0)));
 
@@ -90,22 +96,22 @@ final class PackedRecordsTest {
 
   @Test
   @Tag("slow")
-  void shouldPackSegmentsThatWereRolledTruncatedOrLoaded(@TempDir Path root) throws IOException {
+  void shouldPackSegmentsThatAreOpenOrWereRolledTruncatedOrLoaded(@TempDir Path root)
+      throws IOException {
     try (var partition = new ScriptedPartition(root, Map.of())) {
       partition.append(List.of(partition.batch(2, 1, 1, 5), partition.batch(2, 2, 1, 5)), 0);
       partition.append(List.of(partition.batch(3, 2, 1, 5)), 0);
-      assertTwoPackedSegments(partition);
+      assertPacked(partition);
 
       partition.restart();
-      assertTwoPackedSegments(partition);
+      assertPacked(partition);
     }
   }
 
-  private static void assertTwoPackedSegments(ScriptedPartition partition) {
-    assertThat(Segment.closed(partition.log()))
-        .hasSize(2)
-        .allMatch(
-            one -> RATIS.recordMap.get(RATIS.records.get(one.hidden())) instanceof PackedRecords);
+  private static void assertPacked(ScriptedPartition partition) {
+    assertThat(LongStream.rangeClosed(0, 2).mapToObj(index -> Segment.at(partition.log(), index)))
+        .doesNotHaveDuplicates()
+        .allMatch(one -> one.records() instanceof PackedRecords);
   }
 
   private static LogEntryProto entry(long term, long index, int kind) {

@@ -7,9 +7,11 @@ import static com.tngtech.archunit.core.domain.JavaMember.Predicates.declaredIn;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.constructors;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -19,6 +21,14 @@ import com.tngtech.archunit.lang.ArchRule;
 final class PrivateMembersTest {
   private static final DescribedPredicate<JavaClass> WRAPPERS =
       belongToAnyOf(PrivateField.class, PrivateMethod.class, PrivateConstructor.class);
+
+  /** Each member must be checked again by hand for another release of Ratis. */
+  @ArchTest
+  static void shouldUseFewMembers(JavaClasses classes) {
+    assertThat(classes.get(Members.class).getFields())
+        .filteredOn(field -> WRAPPERS.test(field.getRawType()))
+        .hasSizeBetween(1, 47);
+  }
 
   /** {@code RatisInternals} checks at startup only what the constructor of Members looks up. */
   @ArchTest

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the entries of a real log count against the heap. */
 @Tag("slow")
@@ -51,41 +53,19 @@ final class LogHeapTest {
     }
   }
 
-  @Test
-  void shouldCountAnOpenSegmentAsCachedAndGiveAFollowerItsMargin() throws IOException {
-    try (var partition = new ScriptedPartition(root, Map.of(SEGMENT, "16MiB"))) {
-      assertOnlyCachedEntriesFit(partition);
+  @ParameterizedTest
+  @ValueSource(strings = {"16KiB", "16MiB"})
+  void shouldCountEveryEntryAlikeAndGiveAFollowerItsMargin(String segment) throws IOException {
+    int entries = ROOM_BYTES / LogHeap.INDEXED_BYTES;
+    try (var partition = new ScriptedPartition(root, Map.of(SEGMENT, segment))) {
+      // The log starts with one entry.
+      assertThat(isFullAfter(partition, entries - 1)).isFalse();
+      assertThat(isFullAfter(partition, 1)).isTrue();
       assertThat(heap.refusalAsFollower()).isEmpty();
 
-      assertThat(isFullAfter(partition, ROOM_BYTES / LogHeap.CACHED_BYTES / 10)).isTrue();
+      assertThat(isFullAfter(partition, entries / 10)).isTrue();
       assertThat(heap.refusalAsFollower()).isPresent();
     }
-  }
-
-  @Test
-  void shouldCountAnEvictedSegmentThatAReplayWouldLoadAgain() throws IOException {
-    try (var partition = new ScriptedPartition(root, Map.of(SEGMENT, "16MiB"))) {
-      assertOnlyCachedEntriesFit(partition);
-      for (int rolls = 0; rolls < 5; rolls++) {
-        partition.commitInNewTerm();
-      }
-
-      assertThat(isFullAfter(partition, 0)).isTrue();
-    }
-  }
-
-  @Test
-  void shouldCountAsManySegmentsAsTheCacheMayHold() throws IOException {
-    var settings = Map.of(SEGMENT, "16KiB", "raft.server.log.segment.cache.num.max", "20");
-    try (var partition = new ScriptedPartition(root, settings)) {
-      assertOnlyCachedEntriesFit(partition);
-    }
-  }
-
-  private void assertOnlyCachedEntriesFit(ScriptedPartition partition) throws IOException {
-    // The log starts with one entry.
-    assertThat(isFullAfter(partition, ROOM_BYTES / LogHeap.CACHED_BYTES - 1)).isFalse();
-    assertThat(isFullAfter(partition, 1)).isTrue();
   }
 
   private boolean isFullAfter(ScriptedPartition partition, int entries) throws IOException {

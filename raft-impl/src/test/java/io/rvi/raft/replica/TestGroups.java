@@ -13,7 +13,7 @@ public final class TestGroups {
 
   private TestGroups() {}
 
-  /** Ratis's own {@code close} can deadlock; see {@code ReplicaCaches.stopEvicting}. */
+  /** Closes replicas as a node does, which also ends the threads that Ratis leaves behind. */
   public static void close(List<RaftServer.Division> replicas) {
     new GroupCloser("test", WAIT_MAX).closeAll(replicas);
     assertThat(replicas)

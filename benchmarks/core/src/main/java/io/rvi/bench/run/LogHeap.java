@@ -38,29 +38,9 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
    * keeps no entries on the heap.
    */
   public double bytes() {
-    if (bytesPerEntry() == 0) {
-      return 0;
-    }
-    // A backend may cache more in a larger heap. Coming from above finds the size from which on
-    // every heap suffices.
-    double heapBytes = RESERVED_BYTES + entries() * bytesPerEntry() / USABLE_HEAP_SHARE;
-    for (double less = neededIn(heapBytes); less < heapBytes - 1; less = neededIn(heapBytes)) {
-      heapBytes = less;
-    }
-    return heapBytes;
-  }
-
-  private double neededIn(double heapBytes) {
-    int nodes = load.isEmbedded() ? load.replicas() : 1;
-    long nodeBytes =
-        Lab.backend(load.backend())
-            .logHeapBytes(
-                settings,
-                (long) heapBytes,
-                layout.partitions() * load.cells().size(),
-                Math.round(entries() / nodes),
-                load.cells().get(0).recordBytes());
-    return RESERVED_BYTES + nodes * (double) nodeBytes / USABLE_HEAP_SHARE;
+    return bytesPerEntry() == 0
+        ? 0
+        : RESERVED_BYTES + entries() * bytesPerEntry() / USABLE_HEAP_SHARE;
   }
 
   /**

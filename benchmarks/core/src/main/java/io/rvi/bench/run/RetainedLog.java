@@ -18,7 +18,7 @@ import java.util.function.ToDoubleFunction;
 public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
   /**
    * The extra bytes that a replica retains because retention deletes only whole segments. With the
-   * default heap, the segments of a Raft node add up to this size.
+   * default heap, a Raft segment has this size.
    */
   private static final double SEGMENT_BYTES = 16 << 20;
 
@@ -130,14 +130,12 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
         double bytes =
             settings.get(key) instanceof Number size && size.longValue() > 0
                 ? size.doubleValue()
-                : SEGMENT_BYTES / partitions;
+                : SEGMENT_BYTES;
         return new Delay(filling(bytes, ratePerSecond), key.key(), wholeSegments(bytes));
       }
     }
     return new Delay(
-        filling(SEGMENT_BYTES / partitions, ratePerSecond),
-        "its segment size",
-        "deletes only whole segments");
+        filling(SEGMENT_BYTES, ratePerSecond), "its segment size", "deletes only whole segments");
   }
 
   private static String wholeSegments(double bytes) {

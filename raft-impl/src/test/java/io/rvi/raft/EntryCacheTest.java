@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.raft.ratis.EntryReader;
-import io.rvi.raft.ratis.ReplicaCaches;
 import io.rvi.raft.storage.SegmentFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what a follower keeps in memory of a log of many segments, and reads of the rest. */
 @Tag("slow")
-final class ReplicaCachesTest {
+final class EntryCacheTest {
   private static final int ENTRIES = 400;
   private static final int SEGMENT_BYTES = 256 << 10;
   private static final ClientId CLIENT = ClientId.randomId();
@@ -51,7 +50,6 @@ final class ReplicaCachesTest {
     group.set("flush", "none");
     group.set("failureDetection", "5min");
     follower = group.start(1, disk, 1, 2, 3);
-    ReplicaCaches.bound(follower);
     for (int index = 0; index < ENTRIES; index++) {
       // Some entries are larger than a block of the reader, and many share one.
       byte[] payload = new byte[random.nextInt(index % 10 == 0 ? 150_000 : 2_000)];
@@ -71,6 +69,7 @@ final class ReplicaCachesTest {
   @AfterEach
   void closeGroup() throws IOException {
     disk.flush.complete(null);
+    disk.truncation.complete(null);
     group.close();
   }
 
@@ -96,23 +95,23 @@ final class ReplicaCachesTest {
       }
     }
 
-    assertThat(before).isLessThanOrEqualTo(3L * SEGMENT_BYTES);
+    assertThat(before).isBetween(1L, (long) SEGMENT_BYTES);
     assertThat(reader.get(ENTRIES)).isNull();
   }
 
   @Test
-  void shouldKeepFewSegmentsAndRepliesAfterApplyingTheWholeLog() {
+  void shouldKeepFewEntriesAndRepliesAfterApplyingTheWholeLog() {
     var unused = group.send(1, entries(1, 1, ENTRIES, ENTRIES).setLeaderCommit(ENTRIES - 1));
     await("the log to be applied", () -> follower.getInfo().getLastAppliedIndex() == ENTRIES - 1);
 
-    assertThat(cachedBytes()).isLessThanOrEqualTo(3L * SEGMENT_BYTES);
+    assertThat(cachedBytes()).isBetween(1L, (long) SEGMENT_BYTES);
     assertThat(LongStream.range(0, ENTRIES).mapToObj(id -> ClientInvocationId.valueOf(CLIENT, id)))
         .filteredOn(id -> follower.getRetryCache().getIfPresent(id) != null)
         .hasSizeBetween(1, 128);
   }
 
   @Test
-  void shouldKeepTheSegmentOfACutUntilItsFileHasBeenRenamed() throws IOException {
+  void shouldReadTheSegmentOfACutBeforeItsFileHasBeenRenamed() throws IOException {
     RaftLog log = follower.getRaftLog();
     long cut = oldSegment().firstIndex() + 1;
     disk.flush = new CompletableFuture<>();
@@ -124,8 +123,37 @@ final class ReplicaCachesTest {
     assertThat(log.get(cut - 1)).isEqualTo(sent.get((int) cut - 1));
   }
 
+  /** Until the cut is made, the flush index is above the entries that replace the removed ones. */
+  @Test
+  void shouldKeepEveryEntryThatIsNotWrittenYet() throws IOException {
+    RaftLog log = follower.getRaftLog();
+    Path firstFile = segments().get(0).path();
+    CompletableFuture<Void> first = new CompletableFuture<>();
+    disk.flush = first;
+    disk.truncation = new CompletableFuture<>();
+    CompletableFuture<Long> before =
+        log.appendEntry(sent.get(0).toBuilder().setIndex(ENTRIES).build());
+    List<LogEntryProto> replacing =
+        sent.subList(1, ENTRIES).stream().map(old -> old.toBuilder().setTerm(2).build()).toList();
+    List<CompletableFuture<Long>> written = log.append(replacing);
+    first.complete(null);
+    before.join();
+    await("the cut to begin", () -> !Files.exists(firstFile));
+
+    assertThat(replacing)
+        .allMatch(entry -> entry.equals(new EntryReader(log).cached(entry.getIndex())));
+
+    disk.truncation.complete(null);
+    written.forEach(CompletableFuture::join);
+    await("the cache to shrink", () -> cachedBytes() <= SEGMENT_BYTES);
+  }
+
   private SegmentFile oldSegment() throws IOException {
-    return SegmentFile.of(follower.getRaftStorage().getStorageDir().getRoot().toPath()).get(2);
+    return segments().get(2);
+  }
+
+  private List<SegmentFile> segments() throws IOException {
+    return SegmentFile.of(follower.getRaftStorage().getStorageDir().getRoot().toPath());
   }
 
   @Test

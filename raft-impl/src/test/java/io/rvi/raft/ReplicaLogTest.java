@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares a real log of many packed segments with a list of the entries that it was sent. */
 @Tag("slow")
-final class PackedLogTest {
+final class ReplicaLogTest {
   private static final String SEGMENT = "raft.server.log.segment.size.max";
 
   private final List<LogEntryProto> expected = new ArrayList<>();
@@ -106,6 +107,20 @@ final class PackedLogTest {
           .isEqualTo(earlier)
           .hasSameHashCodeAs(earlier)
           .isNotSameAs(TermIndex.valueOf(1, 0));
+    }
+  }
+
+  /** That thread can deadlock with the close of its log. */
+  @Test
+  void shouldHaveNoEvictionThread() throws IOException {
+    Set<Thread> earlier = Thread.getAllStackTraces().keySet();
+    try (var partition = start(Map.of())) {
+      assertThat(Thread.getAllStackTraces().keySet())
+          .filteredOn(thread -> !earlier.contains(thread))
+          .map(Thread::getName)
+          .filteredOn(name -> name.startsWith(partition.replica().getMemberId().toString()))
+          .isNotEmpty()
+          .noneMatch(name -> name.contains("cacheEviction"));
     }
   }
 
