@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.raft.link.Connection;
 import io.rvi.raft.link.Frame;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,12 +15,15 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class TcpIsolationTest {
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
+  private static final String ON_VOTE = "RaftServerImpl.requestVote";
 
   private final Disk disk = new Disk();
   private ScriptedGroup group;
@@ -93,6 +98,55 @@ final class TcpIsolationTest {
     assertThat(last).isNotDone();
     disk.flush.complete(null);
     assertThat(last.get()).isEqualTo(99);
+  }
+
+  /** A vote holds the replica's lock from before the leader steps down until it is on the disk. */
+  @Test
+  void shouldNotWaitForAVoteWhenAFollowerAcknowledges() throws Exception {
+    RaftServer.Division leader = group.start(1, 1, 2);
+    group.start(2, disk, 1, 2);
+    group.send(1, entries(1, 0, 0, 1)).get();
+    group.elect(1);
+    Connection connection = group.connect(1);
+    disk.flush = new CompletableFuture<>();
+    long index = leader.getRaftLog().getNextIndex();
+    var unused = ScriptedGroup.write(leader);
+    CompletableFuture<Boolean> locked = new CompletableFuture<>();
+    CompletableFuture<Boolean> stored = new CompletableFuture<>();
+    CodeInjectionForTesting.put(
+        ON_VOTE,
+        (local, remote, arguments) -> {
+          synchronized (leader) {
+            locked.complete(true);
+            return stored.join();
+          }
+        });
+    try {
+      RequestVoteRequestProto vote =
+          RequestVoteRequestProto.newBuilder().setServerRequest(ScriptedGroup.header(2, 1)).build();
+      group.connect(1).call(Frame.Kind.VOTE, vote, WAIT_MAX, (reply, failure) -> {});
+      locked.get();
+
+      disk.flush.complete(null);
+      await("the acknowledgement", () -> leader.getInfo().getFollowerMatchIndices()[0] == index);
+
+      assertThat(
+              CompletableFuture.supplyAsync(() -> ping(connection))
+                  .get(WAIT_MAX.toSeconds() / 3, TimeUnit.SECONDS))
+          .isEqualTo(Empty.getDefaultInstance());
+    } finally {
+      CodeInjectionForTesting.remove(ON_VOTE);
+      stored.complete(true);
+    }
+  }
+
+  /** Needs a timeout of its own, because a call's timer runs on a network thread. */
+  private static Object ping(Connection connection) {
+    try {
+      return connection.await(Frame.Kind.PING, Empty.getDefaultInstance(), WAIT_MAX);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Test

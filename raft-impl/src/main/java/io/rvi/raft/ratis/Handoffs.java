@@ -72,18 +72,17 @@ public final class Handoffs {
     }
   }
 
-  /** Tells a leader that a follower's match index has risen. Does not wait for the disk. */
-  public static void acknowledged(
+  /**
+   * Commits what a follower's new match index allows. Does not wait for the disk, provided that the
+   * caller rules out a vote in progress. Returns false if Ratis's own thread must be told instead.
+   */
+  public static boolean acknowledged(
       RaftServer.Division replica, LeaderState leader, FollowerInfo follower) {
-    boolean isHandled =
-        RATIS.serverPool.get(replica) instanceof Pool pool
-            && !leader.isFollowerBootstrapping(follower)
-            && Boolean.FALSE.equals(RATIS.isTransferring.call(replica))
-            && (follower.getMatchIndex() <= replica.getRaftLog().getLastCommittedIndex()
-                || pool.handoffs().commit());
-    if (!isHandled) {
-      leader.onFollowerSuccessAppendEntries(follower);
-    }
+    return RATIS.serverPool.get(replica) instanceof Pool pool
+        && !leader.isFollowerBootstrapping(follower)
+        && Boolean.FALSE.equals(RATIS.isTransferring.call(replica))
+        && (follower.getMatchIndex() <= replica.getRaftLog().getLastCommittedIndex()
+            || pool.handoffs().commit());
   }
 
   /** Called by the log's writer when the flush index has changed. */

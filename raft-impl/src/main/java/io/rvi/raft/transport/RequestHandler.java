@@ -86,6 +86,10 @@ final class RequestHandler {
     this.routine = new RoutineAppends(server.getProperties());
   }
 
+  FencedServer fenced() {
+    return fenced;
+  }
+
   /**
    * Returns the id of the group that a request is addressed to. The id is empty if the request is
    * not addressed to a group.

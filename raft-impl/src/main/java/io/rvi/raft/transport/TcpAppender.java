@@ -1,6 +1,7 @@
 package io.rvi.raft.transport;
 
 import io.rvi.raft.fence.AppenderLifecycle;
+import io.rvi.raft.fence.FencedServer;
 import io.rvi.raft.fence.FullFollowers;
 import io.rvi.raft.fence.LeadershipChecks;
 import io.rvi.raft.fence.ReplicaChecks;
@@ -60,6 +61,7 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
   private static final Logger LOG = LoggerFactory.getLogger(TcpAppender.class);
 
   private final Peer peer;
+  private final FencedServer fenced;
   private final NetworkThread network;
   private final SendTurns turns;
   private final LeadershipChecks leadership;
@@ -90,11 +92,13 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
       LeaderState state,
       FollowerInfo follower,
       Peer peer,
+      FencedServer fenced,
       LeadershipChecks leadership,
       ReplicaChecks replicas) {
     super(server, state, follower);
     RaftProperties properties = server.getRaftServer().getProperties();
     this.peer = peer;
+    this.fenced = fenced;
     this.network = peer.network();
     this.turns = peer.turns();
     this.leadership = leadership;
@@ -448,8 +452,8 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
     lackOfRoom = FullFollowers.lackOfRoom(reply);
     if (reply.getResult() == AppendResult.SUCCESS) {
       pipeline.accepted(sent, now);
-      if (follower.updateMatchIndex(reply.getMatchIndex())) {
-        Handoffs.acknowledged(getServer(), getLeaderState(), follower);
+      if (follower.updateMatchIndex(reply.getMatchIndex()) && !commitAtOnce()) {
+        getLeaderState().onFollowerSuccessAppendEntries(follower);
       }
       followerCommit = reply.getFollowerCommit();
     } else if (reply.getResult() == AppendResult.INCONSISTENCY) {
@@ -467,6 +471,14 @@ final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
       NetworkThread.executeOrRun(network.blocking(), () -> onFollowerTerm(reply.getTerm()));
     }
     leadership.heard(this, reply);
+  }
+
+  /** A commit takes the replica's lock, which a vote holds until it is on the disk. */
+  private boolean commitAtOnce() {
+    return Boolean.TRUE.equals(
+        fenced.ifUnfenced(
+            getServer(),
+            () -> Handoffs.acknowledged(getServer(), getLeaderState(), getFollower())));
   }
 
   private void resumeAt(long index) {

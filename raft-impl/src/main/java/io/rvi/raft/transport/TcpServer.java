@@ -1,6 +1,7 @@
 package io.rvi.raft.transport;
 
 import io.rvi.raft.fence.Candidacy;
+import io.rvi.raft.fence.FencedServer;
 import io.rvi.raft.fence.FullFollowers;
 import io.rvi.raft.fence.ReplicaChecks;
 import io.rvi.raft.link.Frame;
@@ -131,6 +132,10 @@ public final class TcpServer implements RaftServerRpc {
   @Override
   public void addRaftPeers(Collection<RaftPeer> added) {
     added.forEach(this::peer);
+  }
+
+  FencedServer fenced() {
+    return handler.fenced();
   }
 
   /** Returns the connections to a peer. As in Ratis, the first address seen for a peer is kept. */

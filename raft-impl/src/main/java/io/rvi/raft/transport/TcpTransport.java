@@ -66,8 +66,9 @@ public final class TcpTransport implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-      Peer peer = ((TcpServer) server.getRaftServer().getServerRpc()).peer(follower.getPeer());
-      return new TcpAppender(server, state, follower, peer, leadership, replicas);
+      TcpServer rpc = (TcpServer) server.getRaftServer().getServerRpc();
+      Peer peer = rpc.peer(follower.getPeer());
+      return new TcpAppender(server, state, follower, peer, rpc.fenced(), leadership, replicas);
     }
   }
 }
