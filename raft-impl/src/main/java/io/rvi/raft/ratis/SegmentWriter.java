@@ -4,6 +4,7 @@ import io.rvi.raft.storage.EntryFrame;
 import io.rvi.raft.storage.SegmentFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
@@ -13,7 +14,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 
 /**
  * Appends entries to one segment file, in the same bytes as Ratis's own stream. That stream
- * computes its checksums in Java, and writes every byte twice, first as a zero. Not thread-safe.
+ * computes its checksums in Java, and writes every byte twice, first as a zero.
+ *
+ * <p>Thread-safe, because Ratis closes the stream from another thread if its writer hangs, and then
+ * frees the buffer.
  */
 final class SegmentWriter extends SegmentedRaftLogOutputStream {
   /**
@@ -38,6 +42,7 @@ final class SegmentWriter extends SegmentedRaftLogOutputStream {
 
   private boolean isSynced;
   private boolean isFull;
+  private boolean isClosed;
 
   /**
    * How a log's segments are written.
@@ -61,7 +66,10 @@ final class SegmentWriter extends SegmentedRaftLogOutputStream {
   }
 
   @Override
-  public void write(LogEntryProto entry) throws IOException {
+  public synchronized void write(LogEntryProto entry) throws IOException {
+    if (isClosed) {
+      throw new ClosedChannelException();
+    }
     int framedBytes = CodedOutputStream.computeMessageSizeNoTag(entry);
     if (framedBytes + EntryFrame.CHECKSUM_BYTES > buffer.remaining()) {
       drain();
@@ -76,7 +84,7 @@ final class SegmentWriter extends SegmentedRaftLogOutputStream {
   }
 
   @Override
-  public void flush() throws IOException {
+  public synchronized void flush() throws IOException {
     if (channel == null) {
       return; // The constructor is closing the superclass.
     }
@@ -113,7 +121,7 @@ final class SegmentWriter extends SegmentedRaftLogOutputStream {
   }
 
   /** Says that the next {@link #close} only makes way for the next segment. */
-  void markFull() {
+  synchronized void markFull() {
     isFull = true;
   }
 
@@ -122,10 +130,11 @@ final class SegmentWriter extends SegmentedRaftLogOutputStream {
    * #markFull full} and the log has no fsync.
    */
   @Override
-  public void close() throws IOException {
-    if (!channel.isOpen()) {
+  public synchronized void close() throws IOException {
+    if (isClosed) {
       return;
     }
+    isClosed = true;
     boolean isHandedOver = false;
     try {
       drain();

@@ -132,6 +132,42 @@ final class SegmentWriterTest {
     pending.forEach(Runnable::run);
   }
 
+  /** Ratis closes the stream from another thread if its writer has not ended after 3 s. */
+  @Test
+  void shouldLetASecondCloseWaitForTheWriterAndThenDoNothing() throws Exception {
+    for (int first = 0; first < SegmentSyncs.PENDING_MAX; first++) {
+      fill(first, false);
+    }
+    SegmentWriter last = begin(SegmentSyncs.PENDING_MAX, false);
+    last.markFull();
+    List<Thread> closers =
+        Stream.generate(() -> new Thread(() -> IOUtils.cleanup(null, last))).limit(2).toList();
+    for (Thread closer : closers) {
+      closer.start();
+      Waits.await("the close to wait", () -> closer.getState() != Thread.State.RUNNABLE);
+    }
+
+    for (int i = 0; i < SegmentSyncs.PENDING_MAX; i++) {
+      pending.remove().run();
+    }
+    for (Thread closer : closers) {
+      closer.join();
+    }
+
+    assertThat(pending).hasSize(1);
+    pending.remove().run();
+    syncs.finish();
+  }
+
+  /** Ratis frees the buffer's memory once it has closed the stream. */
+  @Test
+  void shouldRefuseAnEntryAfterTheClose() throws IOException {
+    SegmentWriter writer = begin(0, false);
+    writer.close();
+
+    assertThatIOException().isThrownBy(() -> writer.write(entry(0, 10)));
+  }
+
   @Test
   void shouldFailTheNextFlushAndKeepTheMarkerAfterAFailedSync() throws IOException {
     FileChannel broken = FileChannel.open(home);
