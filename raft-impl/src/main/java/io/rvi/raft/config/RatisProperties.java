@@ -42,6 +42,9 @@ public final class RatisProperties {
   /** Recovery and retention read a whole segment, and a node caches one segment's worth. */
   private static final int HEAP_SHARES = 32;
 
+  /** With retention, the files of all open segments together are at most half the heap's size. */
+  private static final long SHARES_PER_PARTITION = 2;
+
   private static final int SEGMENT_BYTES_MIN = MIB;
   private static final int SEGMENT_BYTES_MAX = 32 * MIB;
 
@@ -63,10 +66,7 @@ public final class RatisProperties {
 
     putTimeouts(properties, settings, nodes);
     putFlush(properties, settings);
-    put(
-        properties,
-        RaftSettings.SEGMENT_BYTES,
-        segmentBytes(settings, Runtime.getRuntime().maxMemory()));
+    segments(properties, settings, 1);
     if (RetentionLimits.of(settings).isPresent()) {
       // By default, Ratis ignores a purge of fewer than 1,024 entries.
       RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
@@ -87,9 +87,24 @@ public final class RatisProperties {
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
   }
 
-  /** Returns the segment size of a node with a heap of the given size. */
-  static int segmentBytes(Settings settings, long heapBytes) {
-    long share = heapBytes / HEAP_SHARES;
+  /**
+   * Sets the segment size for the next group that a server opens.
+   *
+   * @param properties the server's properties, which Ratis rereads for each group that it opens
+   * @param partitions the number of partitions on the node, including the new one
+   */
+  public static void segments(RaftProperties properties, Settings settings, int partitions) {
+    long heapBytes = Runtime.getRuntime().maxMemory();
+    put(properties, RaftSettings.SEGMENT_BYTES, segmentBytes(settings, heapBytes, partitions));
+  }
+
+  /**
+   * Retention cannot delete an open segment. If the index of the open segments alone could fill the
+   * heap, the node would refuse the very appends that close them.
+   */
+  static int segmentBytes(Settings settings, long heapBytes, int partitions) {
+    boolean retains = RetentionLimits.of(settings).isPresent();
+    long share = heapBytes / Math.max(HEAP_SHARES, retains ? SHARES_PER_PARTITION * partitions : 0);
     int derived = (int) Math.max(SEGMENT_BYTES_MIN, Math.min(SEGMENT_BYTES_MAX, share));
     return orDerived(settings, RaftSettings.SEGMENT_BYTES, derived);
   }

@@ -3,6 +3,7 @@ package io.rvi.raft.replica;
 import static io.rvi.raft.replica.GroupRecovery.openFailure;
 
 import io.rvi.api.NodeId;
+import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.storage.GroupEntry;
 import io.rvi.raft.storage.GroupRegistry;
 import io.rvi.raft.storage.LogDamage;
@@ -279,6 +280,9 @@ public final class LocalReplicas {
     } catch (IOException e) {
       throw openFailure(entry, home, e);
     }
+    // The catalog has no retention, and its segment size sets that of the node's cache.
+    int partitions = entry.isCatalog() ? 1 : registry.entries().size() - 1;
+    RatisProperties.segments(server.getProperties(), spec.settings(), partitions);
     RaftGroup group = RaftGroup.valueOf(id, entry.replicas().stream().map(this::peer).toList());
     GroupManagementRequest request =
         GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false);

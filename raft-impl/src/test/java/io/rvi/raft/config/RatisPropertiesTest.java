@@ -3,6 +3,7 @@ package io.rvi.raft.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.rvi.raft.replica.LogHeap;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
@@ -48,8 +49,21 @@ final class RatisPropertiesTest {
     assertThat(segmentMib(heap, Map.of("raft.server.log.segment.size.max", "64MiB"))).isEqualTo(64);
   }
 
+  @Test
+  void shouldKeepTheIndexOfAllOpenSegmentsWithinTheHeapIfThereIsRetention() {
+    long heap = 1L << 30;
+    int entryBytes = 64; // No entry is smaller.
+    Settings retains = Settings.resolve(RaftSettings.all(), Map.of("log.retention.bytes", "1MiB"));
+
+    for (int partitions : new int[] {1, 16, 48, 100, 500}) {
+      long entries =
+          (long) partitions * RatisProperties.segmentBytes(retains, heap, partitions) / entryBytes;
+      assertThat(entries * LogHeap.INDEXED_BYTES).isLessThan(heap / 3);
+    }
+  }
+
   private static long segmentMib(long heapBytes, Map<String, String> given) {
-    return RatisProperties.segmentBytes(Settings.resolve(RaftSettings.all(), given), heapBytes)
+    return RatisProperties.segmentBytes(Settings.resolve(RaftSettings.all(), given), heapBytes, 48)
         >> 20;
   }
 
