@@ -33,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FollowerAppendTest {
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
   private static final String COMPOSE = "raft.server.log.append-entries.compose.enabled";
-  private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
   /**
    * The end index of a batch that is long enough to be handled on a thread pool. A shorter batch is

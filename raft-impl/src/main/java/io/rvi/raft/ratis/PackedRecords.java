@@ -2,6 +2,7 @@ package io.rvi.raft.ratis;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -87,11 +88,15 @@ final class PackedRecords extends ConcurrentSkipListMap<Long, Object> {
     return packed;
   }
 
+  private Table current() {
+    return Objects.requireNonNull(table.get());
+  }
+
   /** Returns false, and adds nothing, if the record does not fit. */
   private boolean add(Object record) {
     LogEntryHeader header = RATIS.recordHeader.get(record);
     long position = RATIS.recordPosition.get(record);
-    Table old = table.get();
+    Table old = current();
     int at = old.size;
     long firstIndex = at == 0 ? header.getIndex() : old.firstIndex;
     if (position > Integer.MAX_VALUE
@@ -117,30 +122,30 @@ final class PackedRecords extends ConcurrentSkipListMap<Long, Object> {
 
   @Override
   public int size() {
-    return table.get().size;
+    return current().size;
   }
 
   @Override
   public @Nullable Object get(Object index) {
-    Table now = table.get();
+    Table now = current();
     long at = (Long) index - now.firstIndex;
     return at >= 0 && at < now.size ? now.record((int) at) : null;
   }
 
   @Override
   public Map.@Nullable Entry<Long, Object> firstEntry() {
-    return table.get().entry(0);
+    return current().entry(0);
   }
 
   @Override
   public Map.@Nullable Entry<Long, Object> lastEntry() {
-    Table now = table.get();
+    Table now = current();
     return now.entry(now.size - 1);
   }
 
   @Override
   public Map.@Nullable Entry<Long, Object> pollLastEntry() {
-    Table old = table.get();
+    Table old = current();
     int left = Math.max(0, old.size - 1);
     table.set(new Table(old.firstIndex, old.term, old.positions, old.kinds, left, null));
     return old.entry(old.size - 1);

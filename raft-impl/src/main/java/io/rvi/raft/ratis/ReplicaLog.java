@@ -4,6 +4,7 @@ import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.UnsyncedSegments;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -169,7 +170,7 @@ public final class ReplicaLog implements WriterQueue.Listener {
    * segment before. Returns false to leave the task to Ratis, which then reports what is wrong.
    */
   private boolean start(SegmentFile file) {
-    if (policy == null || hasFailed || Files.exists(file.path())) {
+    if (policy == null || hasFailed || Files.exists(file.path(), LinkOption.NOFOLLOW_LINKS)) {
       return false;
     }
     try {
@@ -180,6 +181,12 @@ public final class ReplicaLog implements WriterQueue.Listener {
       var unused = file.path().toFile().delete();
       return false;
     }
+  }
+
+  /** Ratis caches an entry after it has queued it, and so possibly after its write. */
+  @Override
+  public void idle() {
+    entries.written(queue::isTruncating);
   }
 
   @Override

@@ -35,6 +35,9 @@ final class WriterQueue extends DataBlockingQueue<Object> {
 
     /** Called on the writer's thread after a task. */
     void ran(Object task);
+
+    /** Called on the writer's thread when it has waited for a task in vain. */
+    void idle();
   }
 
   private final Listener listener;
@@ -144,8 +147,12 @@ final class WriterQueue extends DataBlockingQueue<Object> {
       }
       task = take();
     }
+    if (task == null) {
+      listener.idle();
+      return null;
+    }
     running = task;
-    return task == null || listener.takesOver(task) ? null : task;
+    return listener.takesOver(task) ? null : task;
   }
 
   private synchronized @Nullable Object take() {

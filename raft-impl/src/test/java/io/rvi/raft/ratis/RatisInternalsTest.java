@@ -30,7 +30,7 @@ final class RatisInternalsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "raftlog.segmented, BufferedWriteChannel, '', NoSuchFieldException: forced",
+    "raftlog.segmented, SegmentedRaftLogWorker, '', NoSuchFieldException: queue",
     "impl, TransactionManager, '', NoSuchFieldException: contexts",
     "impl, RetryCacheImpl, String cache;, RetryCacheImpl.cache is not a",
     "impl, RaftServerImpl, '', RaftServerImpl.notifyTruncatedLogEntry"
