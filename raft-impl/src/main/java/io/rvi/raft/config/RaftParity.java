@@ -92,13 +92,14 @@ public final class RaftParity {
         + ", modified by rvi, on framed TCP: the client that it shares with isr, with batching,"
         + " retries and deduplication;"
         + " its own TCP transport and appender in place of gRPC, which handle routine appends"
-        + " on the network thread and tell followers of commits in batches; above 24"
+        + " on the network thread; its own writer of log files, and commits without further"
+        + " thread handoffs; above 24"
         + " replicas per node, longer election timeouts after pauses"
         + "; a fence between appends and votes; a flush check before acknowledgements; its own"
         + " leadership check for linearizable reads; no metrics"
         + (settings.get(RaftSettings.BACKGROUND_FSYNC)
             ? ""
-            : "; under flush none, no fsync after each write, so appends wait for one only when a segment closes")
+            : "; under flush none, no fsync after each write, and full segments are synced in the background")
         + ". docs/internals/raft.md also lists the changes to elections and recovery"
         + ". Settings marked \"rvi default\" may differ from Ratis's defaults";
   }
