@@ -105,8 +105,8 @@
  * -XX:MaxGCPauseMillis=10 -XX:+AlwaysPreTouch}, and on Linux with {@code
  * -XX:+UseTransparentHugePages}. A heap of 128 MiB to 8 GiB also gets {@code
  * -XX:G1HeapRegionSize=4m}, because with smaller regions a record of 1 MiB takes twice its size.
- * The serial collector stops a Raft node for a tenth of a second or more, because it copies all
- * recently cached entries at once into pages that the kernel has yet to supply.
+ * The serial collector lengthens a Raft node's tail, because it copies all recently cached entries
+ * at once into pages that the kernel has yet to supply.
  */
 @NullMarked
 package io.rvi.bench.load;
