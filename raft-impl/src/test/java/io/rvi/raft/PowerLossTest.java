@@ -68,19 +68,10 @@ final class PowerLossTest {
     }
     await("the node to have all records", () -> appliedOnNode() == RECORDS);
     cluster.stop(NODE);
-    try (Stream<Path> groups = Files.list(cluster.dataDir(NODE).resolve("groups"))) {
-      for (Path group : groups.toList()) {
-        List<SegmentFile> full =
-            SegmentFile.of(group).stream()
-                .filter(file -> file.path().toFile().length() > 3 * RECORD_BYTES)
-                .toList();
-        if (full.size() >= 4) {
-          home = group;
-          synced = full.get(full.size() - 4);
-          unsynced = full.get(full.size() - 3);
-        }
-      }
-    }
+    home = partitionHome();
+    List<SegmentFile> full = wellFilled(home);
+    synced = full.get(full.size() - 4);
+    unsynced = full.get(full.size() - 3);
     new UnsyncedSegments(home).begin(synced.firstIndex() + 1);
   }
 
@@ -132,6 +123,23 @@ final class PowerLossTest {
     Files.write(unsynced.path(), bytes);
 
     assertRefused(unsynced);
+  }
+
+  private Path partitionHome() throws IOException {
+    try (Stream<Path> groups = Files.list(cluster.dataDir(NODE).resolve("groups"))) {
+      for (Path group : groups.toList()) {
+        if (wellFilled(group).size() >= 4) {
+          return group;
+        }
+      }
+    }
+    throw new AssertionError("no group has the records");
+  }
+
+  private static List<SegmentFile> wellFilled(Path group) throws IOException {
+    return SegmentFile.of(group).stream()
+        .filter(file -> file.path().toFile().length() > 3 * RECORD_BYTES)
+        .toList();
   }
 
   private void assertRefused(SegmentFile damaged) throws IOException {

@@ -26,9 +26,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /** Cuts the unsynced segments of a replica that has no peer to copy them from, again and again. */
 @Tag("slow")
@@ -36,6 +37,9 @@ final class SolePowerLossTest {
   private static final int RECORD_BYTES = 1_000;
   private static final int RECORDS_A_TERM = 30;
   private static final NodeId NODE = new NodeId(1);
+
+  /** The tag of tests whose node deletes old segments. */
+  private static final String RETENTION = "retention";
 
   private ContractCluster cluster;
   private int clients;
@@ -47,22 +51,34 @@ final class SolePowerLossTest {
     AFTER_THE_RENAME
   }
 
+  @BeforeEach
+  void startCluster(TestInfo test) throws Exception {
+    // A node keeps each segment for twice its deadline.
+    var settings = new HashMap<>(Map.of("flush", "none", "request.deadline", "1s"));
+    settings.put("raft.server.log.segment.size.max", "8KiB");
+    if (test.getTags().contains(RETENTION)) {
+      settings.put("log.retention.bytes", "48KiB");
+    }
+    cluster = EmbeddedClusters.of(new RaftBackend()).create(1, settings);
+  }
+
   @AfterEach
   void stopCluster() {
     cluster.close();
   }
 
-  @ParameterizedTest
-  @CsvSource({"1, false", "2, true"})
-  void shouldKeepTheWholeEntriesAndAppendAfterThem(long seed, boolean retains) throws Exception {
-    Random random = new Random(seed);
-    // A node keeps each segment for twice its deadline.
-    var settings = new HashMap<>(Map.of("flush", "none", "request.deadline", "1s"));
-    settings.put("raft.server.log.segment.size.max", "8KiB");
-    if (retains) {
-      settings.put("log.retention.bytes", "48KiB");
-    }
-    cluster = EmbeddedClusters.of(new RaftBackend()).create(1, settings);
+  @Test
+  void shouldKeepTheWholeEntriesAndAppendAfterThem() throws Exception {
+    loseAndRecover(new Random(1), false);
+  }
+
+  @Test
+  @Tag(RETENTION)
+  void shouldKeepTheWholeEntriesOfTheFirstRetainedSegment() throws Exception {
+    loseAndRecover(new Random(2), true);
+  }
+
+  private void loseAndRecover(Random random, boolean retains) throws Exception {
     try (LogClient client = connect()) {
       client.createTopic("t", 1, 1).get();
     }
