@@ -114,7 +114,7 @@ final class SuitesTest {
   void shouldFindInheritedAndNestedTestsWithAllTheirTags() {
     assertThat(suitesOfClass("IsrContractTest")).containsExactly(Suite.VERIFY);
     assertThat(suitesOfClass("RaftContractTest")).containsExactly(Suite.VERIFY);
-    assertThat(suitesOfClass("LogCloseTest")).containsExactly("gate");
+    assertThat(suitesOfClass("ReplicaLogTest")).containsExactly("gate");
     assertThat(suitesOfClass("RaftFaultsTest")).containsExactly("faults");
     assertThat(suitesOfClass("RefusedLoadTest")).containsOnly("gate", "harness");
     assertThat(suitesOfClass("ProcessesKafkaContractTest")).containsOnly("reference", "nightly");
