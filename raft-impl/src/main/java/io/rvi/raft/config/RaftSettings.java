@@ -90,8 +90,8 @@ public final class RaftSettings {
       bytes(
           "raft.server.log.segment.size.max",
           "16MiB",
-          "Segment size; derived as 1/32 of the heap, from 1 to 32 MiB. With retention, all"
-              + " partitions share at most half the heap's size.");
+          "Segment size; derived as 1/32 of the heap, from 1 to 32 MiB. With retention, it is at"
+              + " most half the heap divided by the node's partitions.");
   private static final Setting<Integer> CACHED_SEGMENTS =
       count(
           "raft.server.log.segment.cache.num.max",
