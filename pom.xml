@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.rvi</groupId>
   <artifactId>rvi-parent</artifactId>
-  <version>2.0.0-SNAPSHOT</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>rvi: Raft versus ISR</name>
   <description>One replicated-log API, two real replication protocols, measured under the same load and faults.</description>

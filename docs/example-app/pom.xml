@@ -8,9 +8,9 @@
     <maven.compiler.target>17</maven.compiler.target>
   </properties>
   <dependencies>
-    <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><version>2.0.0-SNAPSHOT</version></dependency>
-    <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><version>2.0.0-SNAPSHOT</version></dependency>
-    <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId><version>2.0.0-SNAPSHOT</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><version>2.0.0</version></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><version>2.0.0</version></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId><version>2.0.0</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope></dependency>
   </dependencies>

@@ -6,9 +6,9 @@
     <maven.compiler.target>17</maven.compiler.target>
   </properties>
   <dependencies>
-    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><version>2.0.0-SNAPSHOT</version></dependency>
-    <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><version>2.0.0-SNAPSHOT</version></dependency>
-    <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><version>2.0.0-SNAPSHOT</version></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><version>2.0.0</version></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><version>2.0.0</version></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><version>2.0.0</version></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>1.37</version></dependency>
   </dependencies>
   <build><plugins><plugin>
