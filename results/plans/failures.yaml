@@ -2,7 +2,6 @@
 preset: designs
 experiment: tolerance, outage, durability
 flush: none, group
-deployments: kafka/none
 # The second trial of a count kills the nodes in another order.
 repetitions: 2
 # ZooKeeper then also crashes with the replicas, as it would on shared machines.
@@ -12,7 +11,7 @@ outageEvents: none, leader-kill, follower-kill
 outageMinorEvents: leader-paused
 # A third of these run without a fault, and the claim about a follower's crash needs ten of those.
 outageTrials: 26
-durabilityEvents: acker-with-laggards, acker-last, ack-set, all
+durabilityEvents: leader, acker-with-laggards, acker-last, ack-set, all
 durabilityTrials: 3
 # The period decides how many records are lost, but not whether any are.
 writeBack: 2s
