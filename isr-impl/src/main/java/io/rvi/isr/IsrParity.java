@@ -18,10 +18,10 @@ final class IsrParity {
    * docs/internals/isr-protocol.md}.
    */
   private static final String IMPLEMENTATION =
-      "rvi's own implementation, not Kafka: unlike Kafka 3.9 with ZooKeeper, it stays offline"
-          + " rather than elect a replica that may have lost data, keeps replicas electable when the"
-          + " ISR falls below min ISR, evicts at the lag limit rather than up to 1.5 times it, lets"
-          + " the leader remove dead replicas, and lingers only while a request is in flight";
+      "rvi's own implementation, not Kafka: unlike Kafka 4.4, it uses ZooKeeper, stays offline"
+          + " rather than elect a last known leader that may have lost data, evicts at the lag"
+          + " limit rather than up to 1.5 times it, lets the leader remove dead replicas, and"
+          + " lingers only while a request is in flight";
 
   private IsrParity() {}
 

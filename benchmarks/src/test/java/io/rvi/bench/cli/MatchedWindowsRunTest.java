@@ -53,7 +53,7 @@ final class MatchedWindowsRunTest {
     assertThat(code).as(output.toString(UTF_8)).isEqualTo(ExitCode.FINE);
     Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("results")).directories().get(0));
     assertThat(bundle.read("report/report.html"))
-        .contains("isr is rvi's own implementation, not Kafka", "unlike Kafka 3.9", "(rvi default)")
+        .contains("isr is rvi's own implementation, not Kafka", "unlike Kafka 4.4", "(rvi default)")
         .contains(
             "each way, raised limits on requests in flight", "delay-50ms.added.protocol.theory")
         .contains("slow/isr-n3-group-1024/delay-50ms-matched.p50.settled")
