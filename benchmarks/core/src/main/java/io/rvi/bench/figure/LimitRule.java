@@ -14,12 +14,17 @@ public record LimitRule(boolean canAdmit, boolean canReject) {
    * @param isBeyondDoubt whether the figure has no {@linkplain Citing#doubts doubts}
    */
   public static LimitRule ofP99(CitedFigure p99, boolean isBeyondDoubt, boolean isPooled) {
-    boolean isSound =
-        isBeyondDoubt
-            && p99.low() != null
-            && p99.high() != null
-            && p99.forks() >= CitingRule.MEASUREMENTS_MIN;
+    boolean isSound = isBeyondDoubt && hasSample(p99);
     return new LimitRule(isSound && !p99.atLeast(), isSound && !isPooled);
+  }
+
+  /** A load's p99 is at least its median, so a median above the limit rules the design out. */
+  public static LimitRule ofMedian(CitedFigure median, boolean isBeyondDoubt) {
+    return new LimitRule(false, isBeyondDoubt && hasSample(median));
+  }
+
+  private static boolean hasSample(CitedFigure time) {
+    return time.low() != null && time.high() != null && time.forks() >= CitingRule.MEASUREMENTS_MIN;
   }
 
   /** Whether the whole interval is within a limit, which is in the figure's unit. */

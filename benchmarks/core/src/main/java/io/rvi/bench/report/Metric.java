@@ -64,6 +64,7 @@ final class Metric {
   boolean isDetail;
   boolean isRefinement;
   boolean hasLimit;
+  List<String> medianIds = List.of();
   boolean isWarning;
   boolean countsLostRecords;
   boolean countsUnreadRecords;
@@ -130,9 +131,14 @@ final class Metric {
     return this;
   }
 
-  /** Judges this p99 against the user's limit, if there is one. */
-  Metric limited() {
+  /**
+   * Judges this p99 against the user's limit, if there is one.
+   *
+   * @param medians the id patterns of the same load's median
+   */
+  Metric limited(String... medians) {
     hasLimit = true;
+    medianIds = List.of(medians);
     return this;
   }
 

@@ -357,18 +357,21 @@ public final class Metrics {
         .underLoad()
         .summary(Kind.LATENCY)
         .everySize()
-        .limited();
+        .limited(MEDIAN, JMH_LATENCY + "p50");
     row("Median", MEDIAN, JMH_LATENCY + "p50").underLoad().chart(ChartKind.DESIGNS);
     row("p99", "latency/append.response.p99", JMH_LATENCY + "p99")
         .underLoad()
-        .limited()
+        .limited(MEDIAN, JMH_LATENCY + "p50")
         .chart(ChartKind.DESIGNS);
     row(ALONE + "p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99")
         .summary(Kind.BASELINE)
         .detail();
     shares();
     row("Median latency", HIGH_RATE + "50").underLoad().summary(Kind.QUEUED_LATENCY);
-    row("p99 latency", HIGH_RATE + "99").underLoad().summary(Kind.QUEUED_LATENCY).limited();
+    row("p99 latency", HIGH_RATE + "99")
+        .underLoad()
+        .summary(Kind.QUEUED_LATENCY)
+        .limited(HIGH_RATE + "50");
     row("Baseline's median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50")
         .chart(ChartKind.LATENCY_BY_REPLICAS)
         .caveat(BASELINES)
@@ -446,7 +449,7 @@ public final class Metrics {
         .summary(Kind.LATENCY)
         .chart(ChartKind.DEPLOYMENT_LATENCY);
     row("p99 latency across zones", "deployment/append.p99")
-        .limited()
+        .limited("deployment/append.p50")
         .underLoad()
         .summary()
         .chart(ChartKind.DEPLOYMENT_LATENCY)
@@ -640,7 +643,7 @@ public final class Metrics {
         .summary()
         .chart(ChartKind.ATTACH_LATENCY);
     row("p99 latency", "attach/append.p99")
-        .limited()
+        .limited("attach/append.p50")
         .underLoad()
         .summary()
         .chart(ChartKind.ATTACH_LATENCY);
@@ -687,7 +690,12 @@ public final class Metrics {
         .summary(Kind.LATENCY)
         .everySize()
         .onlyIf(isOther);
-    row("#: p99 latency", "jmh/*.p99").limited().underLoad().summary().everySize().onlyIf(isOther);
+    row("#: p99 latency", "jmh/*.p99")
+        .limited("jmh/*.p50")
+        .underLoad()
+        .summary()
+        .everySize()
+        .onlyIf(isOther);
     row("#: mean latency", "jmh/*.mean").underLoad().summary(Kind.LATENCY).everySize();
     row("OpenLoopLatency: p# time to a consumer", "jmh/OpenLoopLatency.end-to-end.p#")
         .summary()

@@ -40,6 +40,9 @@ record P99Limit(Duration limit) {
   }
 
   Verdict judge(Reading p99) {
+    if (p99.median().filter(this::rulesOut).isPresent()) {
+      return Verdict.MISSED;
+    }
     CitedFigure figure = p99.figure();
     if (!p99.isCitable() || !Figures.hasInterval(figure)) {
       return Verdict.NOT_JUDGED;
@@ -61,6 +64,13 @@ record P99Limit(Duration limit) {
     return Verdict.TOO_CLOSE;
   }
 
+  private boolean rulesOut(Reading median) {
+    CitedFigure figure = median.figure();
+    boolean isBeyondDoubt = median.isCitable() && median.run().doubts(figure).isEmpty();
+    return LimitRule.ofMedian(figure, isBeyondDoubt).canReject()
+        && LimitRule.isAbove(figure, in(figure.unit()));
+  }
+
   /** Explains the verdicts on those of the readings that the limit applies to. */
   String definition(List<Reading> readings) {
     Set<Verdict> verdicts =
@@ -74,7 +84,7 @@ record P99Limit(Duration limit) {
     return TableConditions.sentences(
         Stream.of(
             verdicts.stream().anyMatch(one -> one != Verdict.NOT_JUDGED)
-                ? "The limit is met or missed only if the p99's whole interval is on one side of it."
+                ? "The limit is met or missed if the p99's whole interval is on one side of it, and missed if the median's is above it."
                 : "",
             verdicts.contains(Verdict.PROBABLY_MET) || verdicts.contains(Verdict.PROBABLY_MISSED)
                 ? "\"Probably\" means that the p99 needs caution, or that one slow cluster may have"

@@ -39,6 +39,14 @@ record Reading(
         : run.figures().measured(parts[0], design.cell(), parts[1]);
   }
 
+  /** Returns the median of the load whose p99 this is. */
+  Optional<Reading> median() {
+    return run.all(new Metric("", metric.medianIds.toArray(String[]::new))).stream()
+        .filter(one -> one.design.equals(design))
+        .filter(one -> one.level.equals(level) && one.variant.equals(variant))
+        .findFirst();
+  }
+
   Optional<CitedFigure> companion() {
     return sibling(metric.companion);
   }

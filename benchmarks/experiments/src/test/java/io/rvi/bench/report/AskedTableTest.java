@@ -53,6 +53,18 @@ final class AskedTableTest {
         .contains("| p99 limit of 15 ms | " + verdict + " |");
   }
 
+  @ParameterizedTest
+  @CsvSource({"15.1, 5, missed", "15, 5, probably missed", "15.1, 4, probably missed"})
+  void shouldLetAMedianAboveTheLimitDecideIt(double low, int forks, String verdict) {
+    CitedFigure median = time("latency/" + RAFT + "append.response.p50", low, 20, forks);
+    CitedFigure p99 = time(P99, 40, 50, 5).withMarks(List.of(Mark.JVM_PAUSES));
+
+    ReportData data = data(LIMIT, "{}", median, p99);
+
+    assertThat(quotation(data)).contains("| p99 limit of 15 ms | " + verdict + " |");
+    assertThat(Samples.svg(data, "designs")).contains(">p99: " + verdict + "<");
+  }
+
   @Test
   void shouldLeaveTheBaselineAndUncitableTimesToTheReport() {
     ReportData data = data("{}", "{}", time(P99, 2, 3, 5));

@@ -46,9 +46,16 @@ record ExistingCluster(List<Source> sources, String name) {
     }
 
     Measured asP99(Load wanted) {
+      return under(wanted, Measured.p99(source, figure, words("a p99 of ")));
+    }
+
+    Measured asMedian(Load wanted) {
+      return under(wanted, Measured.median(source, figure, words("a median of ")));
+    }
+
+    private Measured under(Load wanted, Measured time) {
       Load run = new Load(source.rate(), source.recordBytes());
-      return Measured.p99(source, figure, words("a p99 of "))
-          .onlyIf(wanted.isCoveredBy(run), wanted.covers(run));
+      return time.onlyIf(wanted.isCoveredBy(run), wanted.covers(run));
     }
 
     /**
@@ -124,7 +131,9 @@ record ExistingCluster(List<Source> sources, String name) {
         opening,
         limit(
             load.isGiven() ? "p99 limit at " + load.words() : "p99 limit",
-            p99.stream().map(one -> one.asP99(load))),
+            Stream.concat(
+                p99.stream().map(one -> one.asP99(load)),
+                median.filter(any -> p99.isPresent()).stream().map(one -> one.asMedian(load)))),
         stopped.isEmpty()
             ? stallLimit(stalls, unrecovered.isEmpty())
             : Limit.of(

@@ -55,6 +55,11 @@ record Limit(NavigableMap<Double, Verdict> steps) {
       return new Measured(figure, words, rule.canAdmit(), rule.canReject(), 0);
     }
 
+    static Measured median(Source source, CitedFigure figure, Sentence words) {
+      LimitRule rule = LimitRule.ofMedian(figure, isSound(source, figure));
+      return new Measured(figure, words, rule.canAdmit(), rule.canReject(), 0);
+    }
+
     /**
      * Creates a measured stall. With too few trials it cannot show that a limit is met, but an
      * observed stall still shows that every lower limit is missed.

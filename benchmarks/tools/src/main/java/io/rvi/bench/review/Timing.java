@@ -150,22 +150,33 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     return network
         .atRatesFor(wanted.load())
         .filter(links -> links.suitsDisk(wanted) && links.hasTailsOf(wanted))
-        .flatMap(links -> own(links.sustained("p99")).map(p99 -> ownLatency(links, p99)));
+        .flatMap(links -> own(links.sustained("p99")).flatMap(p99 -> ownLoad(links, p99)));
+  }
+
+  /** Converts a load's p99 and its median to evidence. */
+  private Stream<Measured> ownLoad(MeasuredNetwork network, MeasuredFigure p99) {
+    Measured tail = Measured.p99(p99.source(), p99.figure(), had("a p99", network, p99));
+    Stream<Measured> median =
+        p99.sibling(network.prefix() + "p50").filter(MeasuredFigure::hasValue).stream()
+            .map(one -> Measured.median(one.source(), one.figure(), had("a median", network, one)));
+    return Stream.concat(Stream.of(tail), median).map(time -> forReader(network, p99, time));
+  }
+
+  private Sentence had(String percentile, MeasuredNetwork network, MeasuredFigure time) {
+    return inRun(
+        time,
+        " had " + percentile + " of ",
+        time.atRate().append(Sentence.of(network.simulated()).between(" on a simulated ", "")));
   }
 
   /**
-   * Converts a p99 from the reader's own run to evidence. The p99 cannot rule out a design whose
-   * leader can skip the round trip, because the run's commits needed that round trip.
+   * Limits a time of a load to what it says about the reader's system. It cannot rule out a design
+   * whose leader can skip the round trip, because the run's commits needed that round trip.
    */
-  private Measured ownLatency(MeasuredNetwork network, MeasuredFigure p99) {
-    Sentence words =
-        inRun(
-            p99,
-            " had a p99 of ",
-            p99.atRate().append(Sentence.of(network.simulated()).between(" on a simulated ", "")));
+  private Measured forReader(MeasuredNetwork network, MeasuredFigure p99, Measured time) {
     boolean isPossible = Figures.value(p99.figure()) >= wanted.writeMs(sizing);
     Load run = network.loadOf(p99);
-    return on(network, wanted.forWrites(sizing), Measured.p99(p99.source(), p99.figure(), words))
+    return on(network, wanted.forWrites(sizing), time)
         .onlyIf(
             isPossible && wanted.load().isCoveredBy(run),
             wanted.load().covers(run) && !wanted.canSkipRoundTrip(sizing));

@@ -74,7 +74,8 @@
  *   <li>A time from your own run of the design that may be cited without a caution meets a limit if
  *       its whole interval is within it, and rules out the design if the whole interval is over it.
  *       The run must be no preview, have kept every guarantee, and be comparable to your system. A
- *       time meets a limit only if it comes from at least five measurements.
+ *       time meets a limit only if it comes from at least five measurements. A pooled p99 rules out
+ *       nothing, but the median of its load can.
  * </ul>
  *
  * <p>While the p99 is undecided, the review prints the {@code rvi jmh} command that simulates your

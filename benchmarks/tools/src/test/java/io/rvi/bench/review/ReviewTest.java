@@ -155,6 +155,15 @@ final class ReviewTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"4.4, MISSED", "4.6, OPEN", "6, OPEN"})
+  void shouldRuleOutADesignWhoseMedianIsAboveTheP99Limit(double limit, Status status) {
+    run.latency(RAFT, 10).pooled();
+
+    assertThat(status(Family.RAFT, p99(limit), run.own())).isEqualTo(status);
+    assertThat(status(Family.RAFT, p99(limit), run.published())).isEqualTo(Status.OPEN);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "1ms, 1, MET, MISSED",
     "1ms, 0, OPEN, OPEN",
