@@ -250,7 +250,7 @@ final class FigureTable {
     charts.put("append-latency", new Bars("Append latency", "cluster", groups, network.words()));
     if (!network.source().hasSimulatedDisk()) {
       library.networks.stream()
-          .filter(one -> one.source().hasSimulatedDisk())
+          .filter(one -> one.source().hasSimulatedDisk() && !healthy(one.read("p50")).isEmpty())
           .findFirst()
           .ifPresent(
               slow -> {
