@@ -40,10 +40,11 @@
         <include>20270104T054304Z-2ecd843e/**</include>
         <include>20270104T062716Z-7f1ba198/**</include>
         <include>20270105T025610Z-39af2df4/**</include>
-        <include>20270105T030906Z-b1f405a8/**</include>
-        <include>20270105T033658Z-3e9a6f3a/**</include>
         <include>20270105T075009Z-b37340be/**</include>
         <include>20270105T082134Z-918835f9/**</include>
+        <include>20270108T151330Z-1212c049/**</include>
+        <include>20270108T153130Z-fdb85211/**</include>
+        <include>20270108T162939Z-56eaafb9/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>

@@ -154,10 +154,13 @@ final class EditionTest {
         .map(RecordedEnvironment::hasDataInMemory);
   }
 
+  /** The README takes no time from the question "counts", whose results hold on any hardware. */
   @Test
-  void shouldMeasureTheReadmeOnOneCommitAndMachine() throws Exception {
+  void shouldMeasureTheReadmesTimesOnOneCommitAndMachine() throws Exception {
+    List<Question> timed = new ArrayList<>(Question.ofReadme());
+    timed.remove(Question.named("counts"));
     Set<List<JsonNode>> setups = new HashSet<>();
-    for (Question question : Question.ofReadme()) {
+    for (Question question : timed) {
       JsonNode recorded = environment(question.bundle());
       setups.add(
           Stream.of("/source", "/machine/processorModel", "/machine/processors", "/system", "/jvm")

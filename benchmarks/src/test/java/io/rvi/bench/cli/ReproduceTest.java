@@ -21,8 +21,9 @@ final class ReproduceTest {
   @ParameterizedTest
   @MethodSource("io.rvi.bench.docs.Question#all")
   void shouldPlanACitableRunOfTheStatedLength(Question question) {
-    String plan =
-        new Shell().run(0, Stream.concat(Stream.of("plan"), question.options().stream()).toArray());
+    Stream<String> command = question.isJmh() ? Stream.of("plan", "jmh") : Stream.of("plan");
+
+    String plan = new Shell().run(0, Stream.concat(command, question.options().stream()).toArray());
 
     assertThat(plan)
         .contains(" takes " + question.fastMinutes() + " to " + question.slowMinutes() + " min on");
@@ -31,14 +32,12 @@ final class ReproduceTest {
 
   @Test
   void shouldAnnounceTheReadmesTimeAndTakeUnderTwoHoursOnFastCores() throws IOException {
-    String minutes =
-        Files.readString(Question.SCRIPT).replaceFirst("(?s).*\nreadme_minutes=(\\d+)\n.*", "$1");
+    int fast = Question.ofReadme().stream().mapToInt(Question::fastMinutes).sum();
+    int slow = Question.ofReadme().stream().mapToInt(Question::slowMinutes).sum();
 
-    assertThat(Integer.parseInt(minutes)).isBetween(1, 120);
-    assertThat(Question.ofReadme().stream().mapToInt(Question::fastMinutes).sum())
-        .isBetween(1, 120);
+    assertThat(fast).isBetween(1, 120);
     assertThat(Files.readString(Checkout.ROOT.resolve("README.md")))
-        .containsPattern("\\b" + minutes + "\\s+min");
+        .contains(fast + " to " + slow + " minutes");
   }
 
   @Test

@@ -180,8 +180,14 @@ final class ReviewAnswersTest {
           --rate 0.5 --record-bytes 4KiB | Leaders send 4.1 kB/s
           """)
   void shouldNameTheConditionThatDecides(String options, String words) throws IOException {
-    assertThat(String.join(" ", lines(answer(options), 1_000)).replaceAll(" +", " "))
-        .contains(words);
+    assertThat(text(answer(PublishedReview.ofRelease(), options))).contains(words);
+  }
+
+  @Test
+  void shouldBackKafkaWithFsyncWithItsOwnTrials() throws IOException {
+    assertThat(text(answer("--survive power=all --round-trip 1.5ms --fsync 2ms")))
+        .contains("The p99 of Kafka with fsync")
+        .doesNotContain("Kafka ran only without fsync", "no run gives Kafka's");
   }
 
   @Test
@@ -262,6 +268,10 @@ final class ReviewAnswersTest {
     RequirementOptions parsed =
         CommandLine.populateCommand(new RequirementOptions(), options.split(" ", -1));
     return review.answer(parsed.read(Requirements.USUAL));
+  }
+
+  private static String text(Answer answer) {
+    return String.join(" ", lines(answer, 1_000)).replaceAll(" +", " ");
   }
 
   private static List<String> lines(Answer answer, int width) {

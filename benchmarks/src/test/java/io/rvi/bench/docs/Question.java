@@ -9,6 +9,7 @@ import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,10 +61,15 @@ public record Question(
   /** Returns the questions that the script asks if it is given none. */
   public static List<Question> ofReadme() throws IOException {
     String names = Files.readString(SCRIPT).replaceFirst("(?s).*''\\) set -- (.*?) ;;.*", "$1");
-    Map<String, Question> all = all().stream().collect(Collectors.toMap(Question::name, q -> q));
-    return Stream.of(names.split(" ", -1))
-        .map(name -> Objects.requireNonNull(all.get(name), name))
-        .toList();
+    List<Question> asked = new ArrayList<>();
+    for (String name : names.split(" ", -1)) {
+      asked.add(named(name));
+    }
+    return asked;
+  }
+
+  public static Question named(String name) throws IOException {
+    return all().stream().filter(one -> one.name.equals(name)).findFirst().orElseThrow();
   }
 
   /** Opens the bundle that the manual names for this question. */

@@ -21,6 +21,7 @@ public final class PublishedReview {
   static final String OVERLOADED_SWEEP = "20270104T005208Z-ef518b12";
 
   private static @Nullable Review review;
+  private static @Nullable Review released;
 
   private PublishedReview() {}
 
@@ -29,7 +30,11 @@ public final class PublishedReview {
    * out.
    */
   public static List<Catalog.Entry> entries() throws BundleException {
-    return new Catalog(RESULTS, null, note -> {})
+    return entries(RESULTS);
+  }
+
+  private static List<Catalog.Entry> entries(Path results) throws BundleException {
+    return new Catalog(results, null, note -> {})
         .current().stream().filter(Catalog.Entry::isPublished).toList();
   }
 
@@ -39,6 +44,14 @@ public final class PublishedReview {
       review = StoredReview.of(entries());
     }
     return review;
+  }
+
+  /** Returns the review of the bundles of 1.0.0, whose figures no later run changes. */
+  public static synchronized Review ofRelease() throws BundleException {
+    if (released == null) {
+      released = StoredReview.of(entries(Checkout.released()));
+    }
+    return released;
   }
 
   static List<Catalog.Entry> overloadedSweep() throws BundleException {

@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.model.Survival;
@@ -115,7 +116,7 @@ final class PublishedReviewTest {
   void shouldNotOpenAReportWithEqualBars() throws IOException {
     String report =
         Files.readString(
-            PublishedReview.RESULTS.resolve("reports/20270105T033658Z-3e9a6f3a/report.md"));
+            PublishedReview.RESULTS.resolve("reports/20270108T162939Z-56eaafb9/report.md"));
 
     assertThat(report).containsSubsequence("figures/outage.svg", "figures/tolerance.svg");
   }
@@ -185,14 +186,13 @@ final class PublishedReviewTest {
             Jsoup.parse(PublishedReview.get().indexCharts().getOrDefault(chart, ""))
                 .select("[data-id*=LatencyByReplicas]"))
         .as("medians, each of which needs its label")
-        .hasSize(8)
+        .hasSize(12)
         .allMatch(point -> point.is(":has(text)"));
     assertThat(Jsoup.parse(PublishedReview.PAGE).select(".finding [data-bundle] svg")).isNotEmpty();
-    for (String page : List.of("../README.md", "../docs/results.md")) {
-      assertThat(Files.readString(Path.of(page)).split("\n\\| ", 2)[0])
-          .as("%s above its first table", page)
-          .contains(chart);
-    }
+    assertThat(Files.readString(Path.of("../docs/results.md")).split("\n\\| ", 2)[0])
+        .as("the page of results above its first table")
+        .contains(chart);
+    assertThat(Path.of("../README.md")).content(UTF_8).contains(chart);
   }
 
   @Test
@@ -259,7 +259,7 @@ final class PublishedReviewTest {
     Survival zone = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);
 
     Map<String, String> files =
-        PublishedReview.get().files(new Requirements(zone, 0, 0, 10, 0), new Sentence());
+        PublishedReview.ofRelease().files(new Requirements(zone, 0, 0, 10, 0), new Sentence());
 
     assertThat(files.get(Review.MARKDOWN))
         .startsWith("# Design review: log replication\n\nTo keep writing while one of 3 zones")

@@ -51,9 +51,11 @@ final class DocumentedJmhTest {
   @ParameterizedTest
   @MethodSource("published")
   void shouldPlanWhatThePublishedBundleRan(Question question) throws Exception {
-    JmhOptions options = new JmhOptions(question.options());
+    List<String> arguments = new ArrayList<>(question.options());
+    Path file = JmhOptions.removeFile(arguments);
+    JmhOptions options = new JmhOptions(arguments);
     Selection selection = new Selection(options);
-    options.configure(null, Map.of(), true);
+    options.configure(file, Map.of(), true);
     PlannedCommand planned = Preflight.plan(options, selection, warning -> {});
 
     Map<String, String> files = new JmhSettings(planned, null).stored().files();

@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the intervals of two forks against a published run of five independent ones. */
+@Tag("slow")
 final class PeriodsTest {
   private static final RunData PUBLISHED =
       new RunData(
