@@ -43,6 +43,7 @@ record Reading(
   Optional<Reading> median() {
     return run.all(new Metric("", metric.medianIds.toArray(String[]::new))).stream()
         .filter(one -> one.design.equals(design))
+        .filter(one -> one.figure.id().experiment().equals(figure.id().experiment()))
         .filter(one -> one.level.equals(level) && one.variant.equals(variant))
         .findFirst();
   }
