@@ -39,7 +39,7 @@ final class CitedResultsTest {
     for (Page page : Page.all()) {
       // Ignore the index below this marker, because it lists every bundle, whether or not it is
       // cited.
-      String words = page.text().replaceFirst("(?s)<!-- INDEX: begin.*", "");
+      String words = page.withoutBreaks().replaceFirst("(?s)<!-- INDEX: begin.*", "");
       Matcher citation = CITATION.matcher(words);
       while (citation.find()) {
         if (!citation.group(1).equals(EXAMPLE)) {

@@ -65,7 +65,7 @@ final class EditionTest {
     for (Page page : Page.all()) {
       // This page also says what not to cite from the superseded bundles.
       if (!page.file().equals(Checkout.RESULTS.resolve("README.md"))) {
-        assertThat(keys(page.text())).as("%s", page).isSubsetOf(edition);
+        assertThat(keys(page.withoutBreaks())).as("%s", page).isSubsetOf(edition);
       }
     }
   }

@@ -104,6 +104,11 @@ public record Page(Path file, String text) {
     return new Page(file, Files.readString(file));
   }
 
+  /** Returns the text without the changelog's hidden names of what a release broke. */
+  public String withoutBreaks() {
+    return text.replaceAll("<!-- breaks: .+? -->", "");
+  }
+
   List<String> links() {
     return Stream.of(
             nodes(Link.class).map(Link::getDestination),
