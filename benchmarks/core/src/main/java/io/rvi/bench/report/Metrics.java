@@ -353,19 +353,7 @@ public final class Metrics {
         .onlyIf(isComparable);
     rules("", "ratio/p50.against-majority");
     relativeMedians();
-    row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99")
-        .underLoad()
-        .summary(Kind.LATENCY)
-        .everySize()
-        .limited(MEDIAN, JMH_LATENCY + "p50");
-    row("Median", MEDIAN, JMH_LATENCY + "p50").underLoad().chart(ChartKind.DESIGNS);
-    row("p99", "latency/append.response.p99", JMH_LATENCY + "p99")
-        .underLoad()
-        .limited(MEDIAN, JMH_LATENCY + "p50")
-        .chart(ChartKind.DESIGNS);
-    row(ALONE + "p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99")
-        .summary(Kind.BASELINE)
-        .detail();
+    tails();
     shares();
     row("Median latency", HIGH_RATE + "50").underLoad().summary(Kind.QUEUED_LATENCY);
     row("p99 latency", HIGH_RATE + "99")
@@ -390,6 +378,22 @@ public final class Metrics {
         .underLoad()
         .summary()
         .chart(ChartKind.END_TO_END);
+  }
+
+  private void tails() {
+    row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99")
+        .underLoad()
+        .summary(Kind.LATENCY)
+        .everySize()
+        .limited(MEDIAN, JMH_LATENCY + "p50");
+    row("Median", MEDIAN, JMH_LATENCY + "p50").underLoad().chart(ChartKind.DESIGNS);
+    row("p99", "latency/append.response.p99", JMH_LATENCY + "p99")
+        .underLoad()
+        .limited(MEDIAN, JMH_LATENCY + "p50")
+        .chart(ChartKind.DESIGNS);
+    row(ALONE + "p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99")
+        .summary(Kind.BASELINE)
+        .detail();
   }
 
   private void relativeMedians() {
