@@ -18,7 +18,7 @@ record DesignChart(Readings run, List<String> series) {
     Optional<P99Limit> limit = run.limit();
     // Beside medians alone, the line would suggest that the designs meet the limit.
     limit
-        .filter(any -> latencies.stream().anyMatch(one -> one.metric().hasLimit))
+        .filter(any -> latencies.stream().anyMatch(one -> one.metric().hasLimit()))
         .ifPresent(one -> plot.limit(one.in(unit), one.name()));
     boolean variesLoad =
         Groups.by(latencies, one -> List.of(one.metric(), one.design())).stream()
@@ -32,7 +32,7 @@ record DesignChart(Readings run, List<String> series) {
             .toList();
     for (Reading one : bySize) {
       String verdict =
-          limit.filter(any -> one.metric().hasLimit).map(set -> set.judge(one).words).orElse("");
+          limit.filter(any -> one.metric().hasLimit()).map(set -> set.judge(one).words).orElse("");
       plot.add(
           new BarPlot.Bar(
               title(one.design()),

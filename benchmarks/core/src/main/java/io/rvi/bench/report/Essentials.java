@@ -50,7 +50,7 @@ final class Essentials {
         && !one.isCitable()
         && one.withholding().isEmpty()
         && one.metric().kind != Kind.RATE_REACHED
-        && !one.metric().hasLimit
+        && !one.metric().hasLimit()
         && (!isPreview || Metrics.isOfCountingBenchmark(one.figure().id()));
   }
 }

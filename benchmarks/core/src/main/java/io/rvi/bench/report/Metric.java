@@ -63,7 +63,6 @@ final class Metric {
   boolean isInSummary;
   boolean isDetail;
   boolean isRefinement;
-  boolean hasLimit;
   List<String> medianIds = List.of();
   boolean isWarning;
   boolean countsLostRecords;
@@ -137,9 +136,12 @@ final class Metric {
    * @param medians the id patterns of the same load's median
    */
   Metric limited(String... medians) {
-    hasLimit = true;
     medianIds = List.of(medians);
     return this;
+  }
+
+  boolean hasLimit() {
+    return !medianIds.isEmpty();
   }
 
   Metric chart(ChartKind topic) {

@@ -75,7 +75,7 @@ record P99Limit(Duration limit) {
   String definition(List<Reading> readings) {
     Set<Verdict> verdicts =
         readings.stream()
-            .filter(one -> one.metric().hasLimit)
+            .filter(one -> one.metric().hasLimit())
             .map(this::judge)
             .collect(Collectors.toSet());
     if (verdicts.isEmpty()) {

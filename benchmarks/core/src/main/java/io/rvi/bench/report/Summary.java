@@ -191,7 +191,7 @@ public final class Summary {
               (row, column) -> cell(row, column, footnotes, warnings),
               this::sample));
       run.limit()
-          .filter(any -> metric.get(0).metric().hasLimit)
+          .filter(any -> metric.get(0).metric().hasLimit())
           .ifPresent(
               limit ->
                   rows.addAll(

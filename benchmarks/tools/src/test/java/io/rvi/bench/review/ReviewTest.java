@@ -358,6 +358,24 @@ final class ReviewTest {
         .isEqualTo(loose == Status.MET);
   }
 
+  @ParameterizedTest
+  @CsvSource({"4.4, 1000, MISSED", "4.6, 1000, OPEN", "4.4, 10, OPEN"})
+  void shouldRuleOutAnExistingClusterWhoseMedianIsAboveTheP99Limit(
+      double limit, double rate, Status status) {
+    Source source =
+        attached('a')
+            .setting("ratePerSecond", "1000")
+            .setting("recordBytes", "1KiB")
+            .time(KAFKA, "attach", "append.p50", 5)
+            .time(KAFKA, "attach", "append.p99", 10)
+            .pooled()
+            .own();
+
+    Limit p99 = ExistingCluster.of(List.of(source)).get(0).times(new Load(rate, 1_024)).p99();
+
+    assertThat(p99.at(limit).orElseThrow().status()).isEqualTo(status);
+  }
+
   private static MadeUpRun attached(char digit) {
     return new MadeUpRun(digit).total(KAFKA, "attach", "records.lost", 0, "records");
   }
@@ -378,6 +396,22 @@ final class ReviewTest {
       assertThat(text(tight, good, bad)).contains("Ruled out: a stall");
     }
     assertThat(text(loose, good, down)).contains("not seen to recover in run " + down.key());
+  }
+
+  @Test
+  void shouldTakeTheSlowDisksTimesFromARunOfTheTablesRecordSize() {
+    Cell large =
+        new Cell(
+            "raft", 3, Flush.GROUP, 4_096, RAFT.topology(), Map.of(), false, RAFT.declaration());
+    Source other = new MadeUpRun('b').setting("fsyncDelay", "2ms").latency(large, 28).published();
+    Source slow = new MadeUpRun('c').setting("fsyncDelay", "2ms").latency(RAFT, 46).published();
+
+    String page = files(run.latency(RAFT, 4).published(), other, slow).get(Review.APPENDIX);
+
+    assertThat(Objects.requireNonNull(page).lines().filter(row -> row.contains("on a slower disk")))
+        .satisfiesExactly(
+            median -> assertThat(median).contains("Median", "23 ms"),
+            p99 -> assertThat(p99).contains("p99", "46 ms"));
   }
 
   @Test
