@@ -80,7 +80,9 @@ final class Footnotes {
   /** The remedy is for the user at the terminal, and not for the readers of a pasted table. */
   private Optional<Block> remedy() {
     return medium == Medium.TERMINAL && withheld.contains(Uncitable.CPU_STARVED)
-        ? Optional.of(new Paragraph("To measure those, lower ratePerSecond or use more CPUs."))
+        ? Optional.of(
+            new Paragraph(
+                "To measure those, use more CPUs or lower ratePerSecond (rates, in a sweep)."))
         : Optional.empty();
   }
 
