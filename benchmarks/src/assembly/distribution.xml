@@ -35,16 +35,16 @@
         <include>20270101T003230Z-1d65b61e/**</include>
         <include>20270103T093156Z-d551d7ca/**</include>
         <include>20270103T131855Z-278e7827/**</include>
-        <include>20270103T150346Z-7c4105a0/**</include>
         <include>20270104T024002Z-ec60d2ef/**</include>
         <include>20270104T054304Z-2ecd843e/**</include>
         <include>20270104T062716Z-7f1ba198/**</include>
         <include>20270105T025610Z-39af2df4/**</include>
         <include>20270105T075009Z-b37340be/**</include>
-        <include>20270105T082134Z-918835f9/**</include>
         <include>20270108T151330Z-1212c049/**</include>
         <include>20270108T153130Z-fdb85211/**</include>
         <include>20270108T162939Z-56eaafb9/**</include>
+        <include>20270108T184019Z-013422e8/**</include>
+        <include>20270108T191728Z-fb4b35d6/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>

@@ -219,7 +219,7 @@ final class PublishedReviewTest {
     Element row = Jsoup.parse(PublishedReview.PAGE).expectFirst("tr:contains(Median on a slower)");
 
     assertThat(row.text())
-        .containsSubsequence("3.82 ms", "3.55 ms", "min ISR 1", "0.668 ms", "min ISR 1");
+        .containsSubsequence("3.56 ms", "3.32 ms", "min ISR 1", "0.544 ms", "min ISR 1");
   }
 
   @Test

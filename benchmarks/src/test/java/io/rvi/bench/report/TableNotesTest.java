@@ -231,6 +231,13 @@ final class TableNotesTest {
         .doesNotContain("latency at 100000");
   }
 
+  @Test
+  void shouldNotCountARateAsCompletedIfAReplicaDroppedOut() {
+    assertThat(table("sweep"))
+        .containsPattern("every cluster completed( \\| 24000 records/s [^|]*\\)){4}")
+        .contains("| replica dropped |", "could not keep up (100000 appends/s)");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "sweep, Highest offered rate that every cluster completed",

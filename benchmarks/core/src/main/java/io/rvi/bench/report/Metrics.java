@@ -8,6 +8,7 @@ import io.rvi.bench.plan.DurabilityEvent;
 import io.rvi.bench.plan.OutageEvent;
 import io.rvi.bench.plan.Scenarios;
 import io.rvi.bench.report.Metric.Kind;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -354,6 +355,7 @@ public final class Metrics {
     rules("", "ratio/p50.against-majority");
     relativeMedians();
     tails();
+    chartOfDesigns();
     shares();
     row("Median latency", HIGH_RATE + "50").underLoad().summary(Kind.QUEUED_LATENCY);
     row("p99 latency", HIGH_RATE + "99")
@@ -386,14 +388,17 @@ public final class Metrics {
         .summary(Kind.LATENCY)
         .everySize()
         .limited(MEDIAN, JMH_LATENCY + "p50");
+    row(ALONE + "p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99")
+        .summary(Kind.BASELINE)
+        .detail();
+  }
+
+  private void chartOfDesigns() {
     row("Median", MEDIAN, JMH_LATENCY + "p50").underLoad().chart(ChartKind.DESIGNS);
     row("p99", "latency/append.response.p99", JMH_LATENCY + "p99")
         .underLoad()
         .limited(MEDIAN, JMH_LATENCY + "p50")
         .chart(ChartKind.DESIGNS);
-    row(ALONE + "p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99")
-        .summary(Kind.BASELINE)
-        .detail();
   }
 
   private void relativeMedians() {
@@ -591,10 +596,17 @@ public final class Metrics {
   }
 
   private static boolean isHighestCompleted(Reading at) {
-    return isBelowMissedRates(at)
+    return isCompleted(at)
         && at.run().all(at.metric()).stream()
             .filter(one -> one.design().equals(at.design()) && rate(one) > rate(at))
-            .noneMatch(Metrics::isBelowMissedRates);
+            .noneMatch(Metrics::isCompleted);
+  }
+
+  /** A cluster that dropped a replica to keep up would rank above those that kept every copy. */
+  private static boolean isCompleted(Reading at) {
+    return isBelowMissedRates(at)
+        && at.sibling("rate/#.p50").stream()
+            .noneMatch(median -> median.marks().contains(Mark.REPLICA_DROPPED));
   }
 
   /** Whether this is the lowest rate, and some design did not sustain even that. */
