@@ -29,6 +29,7 @@
       <directory>../results</directory><outputDirectory>published</outputDirectory>
       <includes>
         <include>PUBLISHED</include>
+        <include>README.md</include>
         <include>index.json</include>
         <include>index.html</include>
         <include>reports/**</include>

@@ -125,6 +125,14 @@ final class BundleOptions {
   }
 
   /**
+   * Like {@link #findExactly}, but a digest also finds a published bundle, unless the user named a
+   * directory. An archive keeps those apart from the user's own.
+   */
+  Bundle findToVerify(String name) throws BundleException, NoSuchBundleException {
+    return name.startsWith("rvi:") && !isRootGiven() ? find(name) : findExactly(name);
+  }
+
+  /**
    * Returns the name of the bundle that an argument refers to. A figure's id refers to the bundle
    * that contains the figure.
    */

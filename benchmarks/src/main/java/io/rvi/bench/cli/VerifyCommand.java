@@ -100,7 +100,7 @@ final class VerifyCommand implements Callable<Integer> {
    */
   private List<String> findings(String name) throws NoSuchBundleException {
     try {
-      Bundle bundle = options.findExactly(name);
+      Bundle bundle = options.findToVerify(name);
       List<String> findings = BundleText.verify(bundle, context.terminal());
       return findings.isEmpty() ? new Rederivation(bundle).verify() : findings;
     } catch (BundleException e) {
