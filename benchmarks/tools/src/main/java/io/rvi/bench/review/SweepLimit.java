@@ -4,13 +4,15 @@ import io.rvi.bench.figure.Digits;
 import io.rvi.bench.model.Sizing;
 import io.rvi.bench.render.Sentence;
 import io.rvi.bench.report.ConditionsText;
+import io.rvi.bench.stats.Mark;
 import java.util.Optional;
 
 /**
  * The first step of a rate sweep with which some clusters of a design could not keep up.
  *
  * @param count the number of such clusters
- * @param completed the rate of the step before, or 0 if there was none
+ * @param completed the highest earlier rate at which they kept every replica, or 0 if there was
+ *     none
  */
 record SweepLimit(MeasuredNetwork step, MeasuredFigure count, int completed) {
   /** Returns empty if the clusters kept up with this step, or had missed an earlier one. */
@@ -22,9 +24,15 @@ record SweepLimit(MeasuredNetwork step, MeasuredFigure count, int completed) {
             ? Optional.of(new SweepLimit(step, count, completed))
             : Optional.empty();
       }
-      completed = rate;
+      if (count.sibling(rate + ".p50").filter(SweepLimit::droppedReplica).isEmpty()) {
+        completed = rate;
+      }
     }
     return Optional.empty();
+  }
+
+  private static boolean droppedReplica(MeasuredFigure median) {
+    return median.figure().marks().contains(Mark.REPLICA_DROPPED);
   }
 
   Sentence sentence(Sizing sizing) {

@@ -635,6 +635,20 @@ final class ReviewTest {
   }
 
   @Test
+  void shouldNotCallARateCompletedThatCostAReplica() {
+    run.setting("rates", "1000,2000,12000")
+        .setting("rateTime", "30s")
+        .total(KAFKA, "rate", "1000.missed", 0, "trials")
+        .total(KAFKA, "rate", "2000.missed", 0, "trials")
+        .time(KAFKA, "rate", "2000.p50", 3, Mark.REPLICA_DROPPED)
+        .total(KAFKA, "rate", "12000.missed", 1, "trials");
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 20, 0, new Load(12_000, 1_024));
+
+    assertThat(text(wanted, run.own()))
+        .contains("completed 1000 appends/s, but could not keep up with 12000");
+  }
+
+  @Test
   void shouldSayIfAMissedRateHadOneRequestInFlight() {
     Cell narrow =
         new Cell(
