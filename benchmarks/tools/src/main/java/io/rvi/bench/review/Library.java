@@ -181,7 +181,7 @@ final class Library {
     return backends.flatMap(
         backend ->
             sources.stream()
-                .map(source -> source.conditions().system(backend).product())
+                .map(source -> source.system(backend).product())
                 .filter(product -> !product.isEmpty())
                 .distinct()
                 .reduce((one, other) -> one + " or " + other)

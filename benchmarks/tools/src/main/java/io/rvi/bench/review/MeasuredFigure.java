@@ -2,7 +2,6 @@ package io.rvi.bench.review;
 
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.figure.CitedFigure;
-import io.rvi.bench.figure.FigureConditions;
 import io.rvi.bench.figure.MeasuredSystem;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.DurabilityEvent;
@@ -41,13 +40,9 @@ record MeasuredFigure(Source source, Cell cell, CitedFigure figure) {
         .findFirst();
   }
 
-  FigureConditions conditions() {
-    return source.conditions().of(figure.id(), source.data().meanings().basis(figure));
-  }
-
   /** Returns the system of the figure's cell, as this run recorded it. */
   MeasuredSystem system() {
-    return source.conditions().system(cell.backend());
+    return source.system(cell.backend());
   }
 
   /**
@@ -55,7 +50,7 @@ record MeasuredFigure(Source source, Cell cell, CitedFigure figure) {
    * applies.
    */
   String load() {
-    return conditions().load();
+    return source.data().meanings().basis(figure).load();
   }
 
   List<String> doubts() {

@@ -94,7 +94,7 @@ final class ReviewAppendix {
   }
 
   private static String transport(Source source) {
-    String transport = source.conditions().system(Family.RAFT.key).transport();
+    String transport = source.system(Family.RAFT.key).transport();
     return transport.isEmpty() ? "" : Family.RAFT.title + " on " + transport;
   }
 

@@ -5,6 +5,8 @@ import io.rvi.bench.bundle.RecordedSettings;
 import io.rvi.bench.figure.CitedFigure;
 import io.rvi.bench.figure.Citing;
 import io.rvi.bench.figure.DecisionTable;
+import io.rvi.bench.figure.FigureId;
+import io.rvi.bench.figure.MeasuredSystem;
 import io.rvi.bench.figure.Problem;
 import io.rvi.bench.figure.ResultId;
 import io.rvi.bench.figure.Severity;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,6 +61,13 @@ public final class Source {
   private final RecordedConditions conditions;
   private final Map<List<String>, List<MeasuredFigure>> readings = new LinkedHashMap<>();
 
+  // A page holds thousands of answers, and each of them asks for the values below.
+  private final FsyncDelay fsyncDelay;
+  private final Optional<Delay> linkDelay;
+  private final double rate;
+  private final Map<FigureId, Citing> citings = new ConcurrentHashMap<>();
+  private final Map<String, MeasuredSystem> systems = new ConcurrentHashMap<>();
+
   /**
    * Creates a source.
    *
@@ -78,7 +88,12 @@ public final class Source {
     this.isPublished = isPublished;
     this.details = details;
     conditions = data.runConditions();
-    hasSimulatedDisk = data.conditions().settings().fsyncDelay().isPresent();
+    RecordedSettings settings = data.conditions().settings();
+    hasSimulatedDisk = settings.fsyncDelay().isPresent();
+    fsyncDelay = FsyncDelay.parse(settings.fsyncDelay().orElse("0ms"));
+    linkDelay = readLinkDelay(settings);
+    rate =
+        settings.number("ratePerSecond").or(() -> settings.number("jmh.ratePerSecond")).orElse(0.0);
     Map<String, Cell> cells =
         data.cells().stream().collect(Collectors.toMap(Cell::name, cell -> cell));
     for (CitedFigure figure : data.figures().all()) {
@@ -101,8 +116,9 @@ public final class Source {
     return data;
   }
 
-  RecordedConditions conditions() {
-    return conditions;
+  /** Returns the system that ran under a backend's name. */
+  MeasuredSystem system(String backend) {
+    return systems.computeIfAbsent(backend, conditions::system);
   }
 
   Details details() {
@@ -212,7 +228,7 @@ public final class Source {
   }
 
   Citing citing(CitedFigure figure) {
-    return new Caveats(data).citing(figure);
+    return citings.computeIfAbsent(figure.id(), absent -> new Caveats(data).citing(figure));
   }
 
   /**
@@ -306,10 +322,7 @@ public final class Source {
    * unknown.
    */
   double rate() {
-    return settings()
-        .number("ratePerSecond")
-        .or(() -> settings().number("jmh.ratePerSecond"))
-        .orElse(0.0);
+    return rate;
   }
 
   /**
@@ -352,15 +365,19 @@ public final class Source {
    * unknown if the run replayed recorded delays from a file that no longer exists.
    */
   Optional<Delay> linkDelay() {
+    return linkDelay;
+  }
+
+  private static Optional<Delay> readLinkDelay(RecordedSettings settings) {
     try {
-      return Optional.of(settings().linkDelay().map(Delay::parse).orElse(Delay.NONE));
+      return Optional.of(settings.linkDelay().map(Delay::parse).orElse(Delay.NONE));
     } catch (IllegalArgumentException unreadable) {
       return Optional.empty();
     }
   }
 
   FsyncDelay fsyncDelay() {
-    return FsyncDelay.parse(settings().fsyncDelay().orElse("0ms"));
+    return fsyncDelay;
   }
 
   /** Whether another run had the same delay between zones, disk, clients and rate as this one. */

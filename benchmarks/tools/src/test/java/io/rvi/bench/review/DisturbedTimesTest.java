@@ -15,7 +15,9 @@ import io.rvi.bench.render.TextRenderer;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -55,25 +57,22 @@ final class DisturbedTimesTest {
           "attach/append.p99",
           "attach/fault.stall.max");
 
-  @Test
-  void shouldShowNoStarvedTimeInAnyFormat() {
-    Random random = new Random(1);
-    for (int i = 0; i < 20; i++) {
-      Review review = new Review(List.of(randomRun('a', random), randomRun('b', random)));
-      List<String> outputs = new ArrayList<>(List.of(review.index()));
-      outputs.addAll(review.files(requirements(random), new Sentence()).values());
-      for (int j = 0; j < 25; j++) {
-        Requirements wanted = requirements(random);
-        outputs.addAll(review.markdown(wanted, new Sentence()).values());
-        outputs.add(text(review, wanted));
-        outputs.add(review.answer(wanted).json().toString());
-      }
-
-      assertThat(outputs.stream().filter(one -> one.contains(SOUND_MS + " ms"))).isNotEmpty();
-      assertThat(outputs.stream().flatMap(String::lines).map(DisturbedTimesTest::starvedPart))
-          .as("case %d", i)
-          .containsOnly("");
+  @RepeatedTest(20)
+  void shouldShowNoStarvedTimeInAnyFormat(RepetitionInfo seed) {
+    SplittableRandom random = new SplittableRandom(seed.getCurrentRepetition());
+    Review review = new Review(List.of(randomRun('a', random), randomRun('b', random)));
+    List<String> outputs = new ArrayList<>(List.of(review.index()));
+    outputs.addAll(review.files(requirements(random), new Sentence()).values());
+    for (int i = 0; i < 25; i++) {
+      Requirements wanted = requirements(random);
+      outputs.addAll(review.markdown(wanted, new Sentence()).values());
+      outputs.add(text(review, wanted));
+      outputs.add(review.answer(wanted).json().toString());
     }
+
+    assertThat(outputs.stream().filter(one -> one.contains(SOUND_MS + " ms"))).isNotEmpty();
+    assertThat(outputs.stream().flatMap(String::lines).map(DisturbedTimesTest::starvedPart))
+        .containsOnly("");
   }
 
   private static String starvedPart(String line) {
@@ -81,7 +80,7 @@ final class DisturbedTimesTest {
     return at < 0 ? "" : line.substring(Math.max(0, at - 150), at + 6);
   }
 
-  private static Source randomRun(char digit, Random random) {
+  private static Source randomRun(char digit, SplittableRandom random) {
     MadeUpRun run =
         new MadeUpRun(digit)
             .setting("ratePerSecond", "100")
@@ -103,7 +102,7 @@ final class DisturbedTimesTest {
     return random.nextBoolean() ? run.own() : run.published();
   }
 
-  private static Requirements requirements(Random random) {
+  private static Requirements requirements(SplittableRandom random) {
     boolean isZoned = random.nextBoolean();
     return new Requirements(
         new Survival(
