@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.NodeId;
 import io.rvi.bench.os.Posix;
+import io.rvi.bench.os.Signal;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.StartException;
@@ -14,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -185,6 +188,25 @@ class LabTest {
 
       assertThat(cluster.status(N1).state()).isEqualTo(NodeStatus.State.RUNNING);
       assertThat(Files.readString(cluster.logFile(N1))).contains("hello from a library");
+    }
+  }
+
+  @Test
+  void shouldNotReportANodeAsFailedBecauseItPausedForSeconds() throws Exception {
+    try (Lab lab = Lab.open(base)) {
+      Cluster cluster = lab.start(stub(Topology.PROCESSES, "fine"));
+      long pid = cluster.pid(N1).getAsLong();
+
+      // The lab does not know of this pause, as with a long garbage collection.
+      Posix.signal(pid, Signal.STOP);
+      CompletableFuture<Void> resumed =
+          CompletableFuture.runAsync(
+              () -> Posix.signal(pid, Signal.CONT),
+              CompletableFuture.delayedExecutor(4, TimeUnit.SECONDS));
+      NodeStatus status = cluster.status(N1);
+      resumed.join();
+
+      assertThat(status.state()).as(status.detail()).isEqualTo(NodeStatus.State.RUNNING);
     }
   }
 

@@ -113,7 +113,7 @@ final class ProcessServer implements Server {
   private static boolean accepts(Endpoint port) {
     try (Socket socket = new Socket()) {
       InetSocketAddress address = new InetSocketAddress(port.host(), port.port());
-      socket.connect(address, (int) Timeouts.STATUS_WAIT.toMillis());
+      socket.connect(address, (int) Timeouts.CONNECT_WAIT.toMillis());
       return true;
     } catch (IOException notYet) {
       return false;
@@ -186,7 +186,7 @@ final class ProcessServer implements Server {
     return line == null
         ? new NodeStatus(
             NodeStatus.State.FAILED,
-            "its process did not answer within " + Timeouts.STATUS_WAIT.toMillis() + " ms")
+            "its process did not answer within " + Timeouts.STATUS_WAIT.toSeconds() + " s")
         : line.toStatus();
   }
 

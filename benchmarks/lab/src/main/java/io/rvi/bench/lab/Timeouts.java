@@ -19,8 +19,14 @@ final class Timeouts {
   /** The time allowed for a busy mount to be released. */
   public static final Duration UNMOUNT_WAIT = Duration.ofSeconds(10);
 
-  /** The time allowed for a server to respond to a status request. */
-  public static final Duration STATUS_WAIT = Duration.ofSeconds(2);
+  /**
+   * The time allowed for a live process to respond to a status request. A load asks every second
+   * and fails without an answer, so this must outlast the pauses that the load is there to measure.
+   */
+  public static final Duration STATUS_WAIT = Duration.ofSeconds(30);
+
+  /** The time allowed for one attempt to connect to a server that is starting. */
+  public static final Duration CONNECT_WAIT = Duration.ofSeconds(2);
 
   /**
    * The time allowed for the observer, which is the lab's own client, to describe a topic. The time
