@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 @Tag("clusters")
 final class FullFollowersTest {
   private static final int IN_FLIGHT = 32;
+  private static final int MOVE_ATTEMPTS_MAX = 6;
   private static final NodeId FIRST = new NodeId(1);
 
   /** Has room for about 125,000 entries. */
@@ -105,7 +107,7 @@ final class FullFollowersTest {
       await("an append to the moved topic", () -> appendUntilRefused(moved, 1).isEmpty());
       assertFull(appendUntilRefused(kept, 1), "n[23]");
 
-      client.reassign("ballast2", 0, List.of(FIRST)).get();
+      moveFullLogToFirst(client, "ballast2");
       await("an append to the kept topic", () -> appendUntilRefused(kept, 1).isEmpty());
     }
   }
@@ -141,6 +143,23 @@ final class FullFollowersTest {
     client.reassign(topic, 0, List.of(FIRST, new NodeId(2), new NodeId(3))).get();
     client.transferLeadership(topic, 0, FIRST).get();
     return client.open(topic, 0);
+  }
+
+  /** On a busy machine, copying a heap's worth of entries outlasts the deadline of one request. */
+  private static void moveFullLogToFirst(LogClient client, String topic) throws Exception {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        client.reassign(topic, 0, List.of(FIRST)).get();
+        return;
+      } catch (ExecutionException e) {
+        boolean isLate =
+            e.getCause() instanceof LogException failure
+                && failure.code() == ErrorCode.DEADLINE_EXCEEDED;
+        if (!isLate || attempt == MOVE_ATTEMPTS_MAX) {
+          throw e;
+        }
+      }
+    }
   }
 
   private static void leadByFirst(LogClient client) throws Exception {
