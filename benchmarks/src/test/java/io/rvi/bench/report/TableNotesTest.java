@@ -206,7 +206,9 @@ final class TableNotesTest {
         .contains("pauses isr's ZooKeeper there, but spares kafka's coordinators")
         // Raft has only a column with fsync.
         .doesNotContainPattern("Background fsync is [^.]*raft");
-    assertThat(table("LatencyByReplicas")).contains("with the same fsync setting");
+    assertThat(table("LatencyByReplicas"))
+        .contains("relative to isr without fsync")
+        .contains("with the same fsync setting, unless its row names another");
     assertThat(table("FailuresTolerated")).doesNotContain("Kafka ran with", "A ratio");
   }
 

@@ -160,7 +160,7 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   private boolean comparesOneFlush(Reading ratio) {
-    List<String> compared = data.meanings().basis(ratio.figure()).subject().cells();
+    List<String> compared = data.meanings().basis(ratio.figure()).context().against();
     return data.cells().stream()
         .filter(cell -> compared.contains(cell.name()))
         .allMatch(cell -> cell.flush() == ratio.design().flush());
