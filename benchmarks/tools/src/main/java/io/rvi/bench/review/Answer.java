@@ -133,20 +133,7 @@ public final class Answer {
         wanted.roundTripMs() + wanted.fsyncMs() + wanted.p99Ms() > 0
             || !wanted.candidates().path().isEmpty();
     boolean isAnswered =
-        designs.stream()
-            .map(one -> new Timing(library, one, wanted))
-            .allMatch(
-                one ->
-                    one.times()
-                        .p99()
-                        .at(wanted.p99Ms())
-                        .map(verdict -> verdict.status() != Status.OPEN)
-                        .orElseGet(
-                            () ->
-                                one.nearest()
-                                    .latency()
-                                    .filter(found -> found.time().source().decides())
-                                    .isPresent()));
+        designs.stream().allMatch(one -> new Timing(library, one, wanted).needsNoSimulation());
     return isAsked && !isAnswered ? LocalRun.advice(wanted, designs) : new Sentence();
   }
 

@@ -152,7 +152,21 @@ record Limit(NavigableMap<Double, Verdict> steps) {
                             Status.MET,
                             new Sentence()
                                 .tag("Within the limit:", "meets")
-                                .append(words.between(" ", ".")))));
+                                .append(words.between(" ", ".")))))
+        .or(() -> tooClose(limitMs, times));
+  }
+
+  /** Without this verdict, a quoted value just below the limit would read as meeting it. */
+  private static Optional<Verdict> tooClose(double limitMs, List<Measured> times) {
+    return times.stream()
+        .filter(one -> one.canAdmit() && !LimitRule.isAbove(one.figure(), limitMs))
+        .findFirst()
+        .map(
+            one ->
+                one.words()
+                    .between("Too close to tell: ", ", with an interval of ")
+                    .say(one.figure().shortInterval() + " ms."))
+        .map(reason -> new Verdict(Status.OPEN, reason));
   }
 
   /** Returns the verdict for a limit, or empty if the limit is 0, which means no limit. */

@@ -7,6 +7,7 @@ import io.rvi.bench.plan.Cell;
 import io.rvi.bench.render.Sentence;
 import io.rvi.bench.report.Subject;
 import io.rvi.bench.review.Limit.Measured;
+import io.rvi.bench.review.Limit.Status;
 import io.rvi.bench.review.Limit.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -114,6 +115,29 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     return missing.isEmpty()
         ? ""
         : "With fsync, no run gives Kafka's " + String.join(" or its ", missing) + ".";
+  }
+
+  /**
+   * Whether the reader's own runs say all that a simulation could. An undecided limit stays so if
+   * the quoted run already had the reader's load and delays.
+   */
+  boolean needsNoSimulation() {
+    Optional<Nearest.Latency> own =
+        nearest().latency().filter(one -> one.time().source().decides());
+    return times()
+        .p99()
+        .at(wanted.p99Ms())
+        .map(verdict -> verdict.status() != Status.OPEN || own.filter(this::isAsAsked).isPresent())
+        .orElse(own.isPresent());
+  }
+
+  private boolean isAsAsked(Nearest.Latency latency) {
+    MeasuredNetwork network = latency.network();
+    Requirements system = wanted.forWrites(sizing);
+    return network.hasTailsOf(wanted)
+        && network.canAdmit(system, sizing.fsync())
+        && network.canReject(system, sizing.fsync())
+        && wanted.load().covers(network.loadOf(latency.time()));
   }
 
   /** Whether a run measured a time that can show that some limit is met or missed. */

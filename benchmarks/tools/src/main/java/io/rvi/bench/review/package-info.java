@@ -79,9 +79,10 @@
  * </ul>
  *
  * <p>While the p99 is undecided, the review prints the {@code rvi jmh} command that simulates your
- * network and disk on one machine. With several zones, it first asks for your round trip. It then
- * quotes that run, judges the limit on it, and says that the times are simulated. If a delay varies
- * or has stalls, only a run with the same value decides. A simulated disk decides no stall limit.
+ * network and disk on one machine, unless you already ran that. With several zones, it first asks
+ * for your round trip. It then quotes that run, judges the limit on it, and says that the times are
+ * simulated. If a delay varies or has stalls, only a run with the same value decides. A simulated
+ * disk decides no stall limit.
  *
  * <p>It also advises a run on your hosts at your {@code --rate}, from 10 to 1,000,000 appends a
  * second. A fast or large load gets a retention of 512 MiB for each replica.

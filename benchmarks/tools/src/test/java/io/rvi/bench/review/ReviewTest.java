@@ -635,6 +635,27 @@ final class ReviewTest {
   }
 
   @Test
+  void shouldGiveTheIntervalOfAP99ThatIsTooCloseToTheLimit() {
+    Source own = run.latency(RAFT, 10).latency(KAFKA, 11).own();
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 10.5, 0);
+
+    assertThat(status(Family.RAFT, wanted, own)).isEqualTo(Status.OPEN);
+    assertThat(text(wanted, own))
+        .containsPattern("Too close to tell: Raft had a p99 of 10 ms .* interval of 9 to 11 ms")
+        .containsPattern("Too close to tell: Kafka had a p99 of 11 ms .* of 9.90 to 12.1 ms")
+        .doesNotContain("decides nothing");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, false", "100, true"})
+  void shouldAdviseOnlyASimulationThatDiffersFromTheReadersRun(int rate, boolean isAdvised) {
+    Source own = run.setting("ratePerSecond", "1000").latency(RAFT, 10).latency(KAFKA, 10).own();
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 10, 0, new Load(rate, 1_024));
+
+    assertThat(text(wanted, own).contains("To simulate this")).isEqualTo(isAdvised);
+  }
+
+  @Test
   void shouldNotCallARateCompletedThatCostAReplica() {
     run.setting("rates", "1000,2000,12000")
         .setting("rateTime", "30s")
