@@ -3,6 +3,7 @@ package io.rvi.bench.review;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.figure.CitedFigure;
 import io.rvi.bench.figure.CitingRule;
+import io.rvi.bench.figure.Digits;
 import io.rvi.bench.figure.LimitRule;
 import io.rvi.bench.render.Sentence;
 import java.util.Comparator;
@@ -160,12 +161,12 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   private static Optional<Verdict> tooClose(double limitMs, List<Measured> times) {
     return times.stream()
         .filter(one -> one.canAdmit() && !LimitRule.isAbove(one.figure(), limitMs))
-        .findFirst()
-        .map(
+        .flatMap(
             one ->
-                one.words()
-                    .between("Too close to tell: ", ", with an interval of ")
-                    .say(one.figure().shortInterval() + " ms."))
+                one.figure().figure().ends(Digits::three).stream()
+                    .map(ends -> ", with an interval of " + ends + " ms.")
+                    .map(interval -> one.words().between("Too close to tell: ", interval)))
+        .findFirst()
         .map(reason -> new Verdict(Status.OPEN, reason));
   }
 

@@ -119,7 +119,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
 
   /**
    * Whether the reader's own runs say all that a simulation could. An undecided limit stays so if
-   * the quoted run already had the reader's load and delays.
+   * the quoted p99 already had the reader's size, load and delays.
    */
   boolean needsNoSimulation() {
     Optional<Nearest.Latency> own =
@@ -134,7 +134,9 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   private boolean isAsAsked(Nearest.Latency latency) {
     MeasuredNetwork network = latency.network();
     Requirements system = wanted.forWrites(sizing);
-    return network.hasTailsOf(wanted)
+    return !latency.isMedian()
+        && Family.hasSize(latency.time().cell(), sizing)
+        && network.hasTailsOf(wanted)
         && network.canAdmit(system, sizing.fsync())
         && network.canReject(system, sizing.fsync())
         && wanted.load().covers(network.loadOf(latency.time()));

@@ -647,9 +647,11 @@ final class ReviewTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1000, false", "100, true"})
-  void shouldAdviseOnlyASimulationThatDiffersFromTheReadersRun(int rate, boolean isAdvised) {
-    Source own = run.setting("ratePerSecond", "1000").latency(RAFT, 10).latency(KAFKA, 10).own();
+  @CsvSource({"1000, 3, false", "100, 3, true", "1000, 4, true"})
+  void shouldAdviseOnlyASimulationThatDiffersFromTheReadersRun(
+      int rate, int replicas, boolean isAdvised) {
+    Cell raft = MadeUpRun.cell("raft", replicas, 0, Flush.GROUP);
+    Source own = run.setting("ratePerSecond", "1000").latency(raft, 10).latency(KAFKA, 10).own();
     Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 10, 0, new Load(rate, 1_024));
 
     assertThat(text(wanted, own).contains("To simulate this")).isEqualTo(isAdvised);
