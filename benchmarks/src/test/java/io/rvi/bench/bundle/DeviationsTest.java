@@ -194,8 +194,12 @@ final class DeviationsTest {
             html ->
                 assertThat(html).contains("producerRate (file fast.yaml): not honoured", label));
     String id = Export.source(bundle).replace('-', ':');
+    String count = id + "#tolerance/isr-n1-none-1024/writes-resume.theory";
+    assertThat(Typed.rvi("cite", "-o", results.toString(), count).out()).contains(label);
     for (String cited : List.of(id, id + "#latency/isr-n1-none-1024/append.response.p50")) {
-      assertThat(Typed.rvi("cite", "-o", results.toString(), cited).out()).contains(label);
+      Typed cite = Typed.rvi("cite", "-o", results.toString(), cited);
+      // Other tests can starve this run, which then shows no time that needs the label.
+      assertThat(cite.out() + cite.err()).containsAnyOf(label, "the CPUs were overloaded");
     }
     Typed verified = Typed.rvi("verify", bundle.directory().toString());
     assertThat(verified.code()).as(verified.out() + verified.err()).isZero();
