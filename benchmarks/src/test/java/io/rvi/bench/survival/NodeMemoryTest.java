@@ -193,10 +193,13 @@ class NodeMemoryTest {
     }
   }
 
-  /** Starts a cluster whose leader stays however slow its links are. */
+  /**
+   * Starts a cluster whose leader outlasts a test's slow links. A split first vote costs one
+   * election timeout, which must therefore fit in the deadline for creating the topic.
+   */
   private Scene withoutFailover(int partitions) throws Exception {
     Map<String, String> patient = new HashMap<>(SPEC.settings());
-    patient.put("failureDetection", "5m");
+    patient.put("failureDetection", "60s");
     return new Scene(directory, SPEC.withSettings(patient).withWiring(Wiring.PROXIED), partitions);
   }
 
