@@ -47,7 +47,7 @@ public record Plan(
    * version changed. A bundle's results are always derived under the rules version that it was
    * recorded with.
    */
-  public static final int RULES = 20;
+  public static final int RULES = 21;
 
   /** One trial of an experiment that has no {@link Step} type of its own. */
   public record Extra(String experiment, Cell cell, int fork) {}

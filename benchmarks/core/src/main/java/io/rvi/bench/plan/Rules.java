@@ -317,4 +317,20 @@ public record Rules(int version) {
   public boolean replacesVoidTrials() {
     return version >= 19;
   }
+
+  /**
+   * Whether {@code fsyncDelay} is the time of one device flush. Earlier versions added it to each
+   * call of fsync.
+   */
+  public boolean chargesFlushes() {
+    return version >= 21;
+  }
+
+  /**
+   * Whether simulated links take their proxies' own delay off the round trip. In earlier versions,
+   * it came on top.
+   */
+  public boolean compensatesLinks() {
+    return version >= 21;
+  }
 }
