@@ -181,6 +181,31 @@ public final class SliceMarks {
         .orElse(0L);
   }
 
+  /**
+   * Counts the operations that failed or took longer than a time. The count is exact up to four.
+   * Between the ranks that a slice stores, it assumes that the tail falls exponentially.
+   */
+  public static long slowerThan(Slice slice, long timeNs) {
+    long rank = 0;
+    long previousNs = 0;
+    for (long slowNs : slice.slowestNs()) {
+      long next = nextRank(rank);
+      if (slowNs <= timeNs) {
+        if (next == rank + 1) {
+          return rank;
+        }
+        double part =
+            previousNs == Long.MAX_VALUE
+                ? 0.5
+                : (double) (previousNs - timeNs) / (previousNs - slowNs);
+        return Math.min(next - 1, (long) (rank * StrictMath.pow((double) next / rank, part)));
+      }
+      rank = next;
+      previousNs = slowNs;
+    }
+    return rank == 0 ? 0 : slice.operations();
+  }
+
   private static long reaching(List<Slice> slices, long timeNs) {
     return slices.stream().mapToLong(slice -> reaching(slice, timeNs)).sum();
   }
