@@ -5,6 +5,7 @@ import io.rvi.bench.host.PortPool;
 import io.rvi.bench.os.CpuModel;
 import io.rvi.bench.os.CpuQuota;
 import io.rvi.bench.os.NativeLibraries;
+import io.rvi.bench.os.RealDisk;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
@@ -20,6 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Environment {
   /** File systems in memory, whose fsync costs nothing. */
   private static final Set<String> MEMORY_FILE_SYSTEMS = Set.of("tmpfs", "ramfs");
+
+  /** Version 1 omits the version, the journal and the write cache. */
+  private static final int DISK_VERSION = 2;
 
   private Environment() {}
 
@@ -93,7 +97,11 @@ public final class Environment {
   private static ObjectNode disk(Path work) throws IOException {
     String type = Files.getFileStore(work).type();
     ObjectNode node = Json.object();
+    node.put("version", DISK_VERSION);
     node.put("fileSystem", type);
+    RealDisk real = RealDisk.of(work);
+    node.put("journal", real.hasJournal());
+    node.put("writeCache", real.hasWriteCache());
     node.put("inMemory", isInMemory(work));
     node.put("freeBytes", Files.getFileStore(work).getUsableSpace());
     return node;
