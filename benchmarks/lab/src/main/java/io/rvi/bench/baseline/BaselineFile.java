@@ -57,14 +57,15 @@ final class BaselineFile implements BaselineStorage, AutoCloseable {
 
   @Override
   public void write(ByteBuffer payload) throws IOException {
+    if (syncs && position + payload.remaining() > RING_BYTES) {
+      position = 0; // A write beyond the end would cost the next fsync a second flush.
+    }
     while (payload.hasRemaining()) {
       position += channel.write(payload, position);
     }
-    if (position >= (syncs ? RING_BYTES : UNSYNCED_BYTES_MAX)) {
+    if (position >= UNSYNCED_BYTES_MAX) {
       position = 0;
-      if (!syncs) {
-        channel.truncate(0);
-      }
+      channel.truncate(0);
     }
   }
 
@@ -73,6 +74,10 @@ final class BaselineFile implements BaselineStorage, AutoCloseable {
     if (syncs) {
       channel.force(false);
     }
+  }
+
+  long size() throws IOException {
+    return channel.size();
   }
 
   @Override
