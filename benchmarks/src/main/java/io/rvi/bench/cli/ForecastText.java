@@ -11,6 +11,7 @@ import io.rvi.bench.figure.MeasuredSystem;
 import io.rvi.bench.model.Forecast;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.Quorums;
+import io.rvi.bench.model.Scenario;
 import io.rvi.bench.predict.ScenarioFile;
 import io.rvi.bench.render.Sentence;
 import io.rvi.bench.render.TextRenderer;
@@ -103,6 +104,10 @@ final class ForecastText {
       "- loss/yr omits power losses. Without fsync, one can lose records under Raft (two if n is"
           + " even), and m under ISR.";
 
+  private static final String ONE_FLUSH =
+      "- An fsync counts as one flush, as for raft. On a run's simulated disk, isr takes two on each"
+          + " node, and kafka six.";
+
   private static final String MODEL_ONLY =
       "Model only, no backend implements these (w, e: write and election quorum; the witnesses"
           + " count towards n):";
@@ -146,6 +151,9 @@ final class ForecastText {
             ? "- To learn whether a design sustains your rate, give leaderService, linkBytesPerSecond"
                 + " and, with flush each, fsyncDelay."
             : "- max/s, by: the highest rate, and what limits it.");
+    if (given.scenario().load().persistence() != Scenario.Persistence.NONE) {
+      lines.add(ONE_FLUSH);
+    }
     lines.addAll(LEGEND);
     if (!marks.isEmpty()) {
       lines.addAll(MARKS);

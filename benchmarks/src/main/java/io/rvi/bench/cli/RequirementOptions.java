@@ -90,7 +90,8 @@ final class RequirementOptions {
   @Option(
       names = "--fsync",
       paramLabel = "TIME",
-      description = "The median fsync time of your disks (default: as measured).")
+      description =
+          "The median time in which your disks fsync overwritten data (default: as measured).")
   private @Nullable String fsync;
 
   @Option(

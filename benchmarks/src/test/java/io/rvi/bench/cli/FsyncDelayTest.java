@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("harness")
 final class FsyncDelayTest {
-  private static final String WORDS = "simulated disk (fsync delayed by 40ms)";
+  private static final String WORDS = "simulated disk (flushes take 40ms)";
 
   @TempDir private Path temp;
 
@@ -61,7 +61,7 @@ final class FsyncDelayTest {
             "backend=" + backend,
             "fsyncDelay=40ms",
             "flush=each",
-            // A Kafka append takes three fsync delays, so a higher rate would saturate Kafka.
+            // A Kafka append takes six flushes on each node. Waiting appends share a request.
             "ratePerSecond=5",
             "duration=12s")
         .expect(ExitCode.FINE, "simulated disk");

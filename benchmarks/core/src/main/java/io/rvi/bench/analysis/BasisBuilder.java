@@ -54,7 +54,7 @@ public final class BasisBuilder {
     parity = new RecordedParity(run.json(RecordedParity.PATH));
     environment = new RecordedEnvironment(run.json(RecordedEnvironment.PATH));
     RecordedSettings settings = run.settings();
-    simulatedDisk = settings.fsyncDelay().map(Figures::simulatedDisk).orElse("");
+    simulatedDisk = Figures.simulatedDisk(settings.fsyncDelay().orElse(""), Rules.of(run.plan()));
     deviations = run.read(Deviations.PATH, Deviations.class).orElse(Deviations.NONE);
     lacksC2 = settings.lacksC2();
     isCold = lacksC2 || run.json(RunFiles.JMH_PLAN).path("coldJvms").asBoolean(false);

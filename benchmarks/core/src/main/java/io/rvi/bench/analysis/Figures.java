@@ -7,6 +7,7 @@ import io.rvi.bench.figure.Figure;
 import io.rvi.bench.figure.FigureId;
 import io.rvi.bench.figure.MeasuredDesign;
 import io.rvi.bench.host.FsyncDelay;
+import io.rvi.bench.plan.Rules;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
 import java.util.Collection;
@@ -165,9 +166,10 @@ public final class Figures {
    * Describes a value of {@code fsyncDelay}; empty if fsync was not delayed, or if an older bundle
    * lacks the setting.
    */
-  public static String simulatedDisk(String delay) {
+  public static String simulatedDisk(String delay, Rules rules) {
+    String meaning = rules.chargesFlushes() ? "flushes take " : "fsync delayed by ";
     return !delay.isEmpty() && FsyncDelay.delays(delay)
-        ? "simulated disk (fsync delayed by " + delay + ")"
+        ? "simulated disk (" + meaning + delay + ")"
         : "";
   }
 }

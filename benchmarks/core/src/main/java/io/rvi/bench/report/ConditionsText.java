@@ -59,11 +59,9 @@ public record ConditionsText(ReportData data) {
 
   /** The run's simulated disk; empty if it measured the real one. */
   public String simulatedDisk() {
-    return settings()
-        .fsyncDelay()
-        .map(Figures::simulatedDisk)
-        .orElse("")
-        .replaceAll(" \\+ (\\S+) at ([\\d.]+%)", ", and $2 of them by a further $1");
+    String further = data.rules().chargesFlushes() ? "a further" : "by a further";
+    return Figures.simulatedDisk(settings().fsyncDelay().orElse(""), data.rules())
+        .replaceAll(" \\+ (\\S+) at ([\\d.]+%)", ", and $2 of them " + further + " $1");
   }
 
   /**

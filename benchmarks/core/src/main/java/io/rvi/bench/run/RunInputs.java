@@ -19,6 +19,7 @@ import io.rvi.bench.os.Digests;
 import io.rvi.bench.os.PrivateText;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Plan;
+import io.rvi.bench.plan.Rules;
 import io.rvi.bench.remote.Fleet;
 import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
@@ -79,7 +80,7 @@ public record RunInputs(
     List<String> all = new ArrayList<>(deviations().labels(cell -> true));
     config.assignments().stream()
         .filter(one -> one.key().equals(FsyncDelay.KEY.key()) && FsyncDelay.delays(one.text()))
-        .forEach(one -> all.add(Figures.simulatedDisk(one.text())));
+        .forEach(one -> all.add(Figures.simulatedDisk(one.text(), Rules.CURRENT)));
     return all;
   }
 

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The delay that is added to fsyncs. Every fsync is delayed by {@code usual}, and a fraction of
- * them also by {@code stall}.
+ * The time of one flush of a simulated device. Every flush takes {@code usual}, and a fraction of
+ * them also {@code stall}. {@link FlushCharges} says how many flushes a sync costs.
  *
  * <p>Each delay is drawn independently, and does not depend on the run's {@code seed}. The
  * calibration measures the delayed fsync, and stops the run if the delay has no effect.
@@ -23,8 +23,8 @@ public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
           "fsyncDelay",
           SettingType.TEXT,
           "0ms",
-          "A delay added to each fsync of each server, to simulate a slower disk. Examples are 2ms,"
-              + " lognormal(2ms, 0.6) and, with rare stalls, 2ms + 30ms at 1%.",
+          "The time of one flush of a simulated disk. An fsync takes one flush, or two if the file"
+              + " grew. Examples are 2ms, lognormal(2ms, 0.6) and, with rare stalls, 2ms + 30ms at 1%.",
           FsyncDelay::validate);
 
   /**
@@ -75,7 +75,7 @@ public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
     }
   }
 
-  /** Equally likely delays in nanoseconds, from which a server picks one for each fsync. */
+  /** Equally likely delays in nanoseconds, from which a server picks one for each flush. */
   long[] table() {
     SplittableRandom random = new SplittableRandom(1);
     long stalls = Math.round(stallShare * DRAWS);

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An {@link FsyncDelay}, ready to be applied to the JVMs of servers. */
+/**
+ * An {@link FsyncDelay}, ready to be applied to the JVMs of servers. Its flushes replace their real
+ * syncs, so that the real disk's stalls stay out of the measurement.
+ */
 public final class SimulatedDisk {
   /** The real disk, without any delay. */
   public static final SimulatedDisk NONE = new SimulatedDisk(List.of());
@@ -15,7 +18,6 @@ public final class SimulatedDisk {
   private final List<String> jvmFlags;
 
   private SimulatedDisk(List<String> jvmFlags) {
-
     this.jvmFlags = jvmFlags;
   }
 
@@ -29,10 +31,17 @@ public final class SimulatedDisk {
       // The jar is kept until exit, because servers may be reading it.
       jar.toFile().deleteOnExit();
       AgentJar.write(jar, FsyncDelay.parse(delay));
-      return new SimulatedDisk(List.of("-javaagent:" + jar + "=" + Linux.isAvailable()));
+      String options = Linux.isAvailable() ? FsyncAgent.EXACT_TIMERS : "";
+      return new SimulatedDisk(List.of("-javaagent:" + jar + "=" + options));
     } catch (IOException e) {
       throw new IOException("fsyncDelay: cannot write the Java agent: " + e.getMessage(), e);
     }
+  }
+
+  /** Returns a disk that also performs each real sync, as a power loss or a disk fault requires. */
+  public SimulatedDisk withRealSyncs() {
+    return new SimulatedDisk(
+        jvmFlags.stream().map(agent -> agent + "," + FsyncAgent.REAL_SYNCS).toList());
   }
 
   /** Returns the JVM options that apply the delay, or none if there is no delay. */
@@ -41,7 +50,7 @@ public final class SimulatedDisk {
   }
 
   /**
-   * Measures fsyncs of an existing file in a JVM that has the servers' delay.
+   * Measures fsyncs of overwritten data in an existing file, in a JVM that has the servers' delay.
    *
    * @return the duration of each fsync in nanoseconds
    * @throws IOException if any fsync was not delayed

@@ -7,7 +7,7 @@ public final class DiskSpeed {
   private DiskSpeed() {}
 
   /**
-   * Lets fsyncs run without {@code fsyncDelay} until {@link #simulated} is called.
+   * Lets simulated flushes take no time until {@link #simulated} is called.
    *
    * @throws io.rvi.bench.os.LabException if a node does not respond
    */

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.host.SimulatedDisk;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;
@@ -21,9 +22,15 @@ interface Launcher extends AutoCloseable {
       case EMBEDDED -> new EmbeddedLauncher();
       case PROCESSES ->
           new ProcessLauncher(
-              directory, spec.jvm(), classArchive, placement.testbed().disk(), wires::entering);
+              directory, spec.jvm(), classArchive, disk(spec, placement), wires::entering);
       case HOSTS, KUBERNETES -> new RemoteLauncher(placement, spec.jvm());
     };
+  }
+
+  /** Only a volume can fail or lose power, and what survives that depends on the real syncs. */
+  private static SimulatedDisk disk(ClusterSpec spec, Placement placement) {
+    SimulatedDisk disk = placement.testbed().disk();
+    return spec.volumes() == Volumes.LOOP_MOUNTS ? disk.withRealSyncs() : disk;
   }
 
   /**

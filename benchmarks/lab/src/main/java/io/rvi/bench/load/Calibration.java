@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * This machine's times for the basic steps of any replicated log, measured just before a run. It
  * serialises to JSON.
  *
- * @param fsync the time to append a record to a file in the nodes' data directory and fsync it
+ * @param fsync the time to overwrite a record in a file in the nodes' data directory and fsync it,
+ *     which takes one flush. Before rules version 21, the record was appended.
  * @param loopback a record's round trip between two threads over TCP on loopback, without delay
  * @param hiccup how late an otherwise idle thread wakes from a sleep of 1 ms
  * @param timerGrainNs the smallest step in which the clock was seen to advance

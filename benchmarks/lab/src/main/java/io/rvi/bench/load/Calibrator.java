@@ -81,20 +81,26 @@ public final class Calibrator {
         return histogram;
       }
       ByteBuffer record = ByteBuffer.allocate(recordBytes);
+      // Only this sync stores metadata, so the others take one flush, like those of the baseline.
+      writeAndSync(channel, record);
       long endNs = System.nanoTime() + each.toNanos();
       do {
-        record.clear();
         long fromNs = System.nanoTime();
-        while (record.hasRemaining()) {
-          channel.write(record);
-        }
-        channel.force(false);
+        writeAndSync(channel, record);
         histogram.recordValue(System.nanoTime() - fromNs);
       } while (System.nanoTime() < endNs && histogram.getTotalCount() < SAMPLES_MAX);
     } finally {
       Files.delete(file);
     }
     return histogram;
+  }
+
+  private static void writeAndSync(FileChannel channel, ByteBuffer record) throws IOException {
+    record.clear();
+    while (record.hasRemaining()) {
+      channel.write(record, record.position());
+    }
+    channel.force(false);
   }
 
   private Histogram loopback() throws IOException, InterruptedException {

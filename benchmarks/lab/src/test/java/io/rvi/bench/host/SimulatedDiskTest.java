@@ -9,8 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +48,35 @@ final class SimulatedDiskTest {
 
     assertThat(found.fsync().quantileUs(0)).isGreaterThan(49_000);
     assertThat(temp).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldChargeChannelsAndMappingsAndKeepTheirExceptions(boolean hasRealSyncs)
+      throws IOException {
+    SimulatedDisk disk = SimulatedDisk.of("1ms");
+
+    assertThat(run(hasRealSyncs ? disk.withRealSyncs() : disk, SyncingProgram.CHARGES))
+        .isEqualTo(
+            "new 2, overwritten 1, grown 2, mapped 1, suspended 1,"
+                + " ClosedByInterruptException, ClosedChannelException");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void shouldReachTheRealDiskOnlyIfAskedTo() throws IOException {
+    SimulatedDisk disk = SimulatedDisk.of("1ms");
+
+    assertThat(run(disk, SyncingProgram.UNSYNCABLE)).isEqualTo("synced");
+    assertThat(run(disk.withRealSyncs(), SyncingProgram.UNSYNCABLE)).isEqualTo("IOException");
+  }
+
+  private String run(SimulatedDisk disk, String task) throws IOException {
+    List<String> arguments = List.of(task, temp.resolve("data").toString());
+    try (LocalHost host = new LocalHost();
+        Child jvm = host.startJvm(disk.jvmFlags(), SyncingProgram.class.getName(), arguments)) {
+      return jvm.awaitLine(task);
+    }
   }
 
   @Test

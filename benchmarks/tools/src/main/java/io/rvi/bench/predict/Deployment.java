@@ -198,12 +198,12 @@ public final class Deployment {
     return sampled(random -> way.sampleNs(random) + way.sampleNs(random));
   }
 
-  /** The time of an fsync in seconds, if the file gives one. */
+  /** The time of an fsync of overwritten data in seconds, if the file gives one. */
   public Optional<DelayDistribution> fsync() {
     return value(FsyncDelay.KEY).map(Deployment::fsync);
   }
 
-  /** The delays that a run adds to its fsyncs for this value. */
+  /** The times of the flushes that a run simulates for this value. */
   private static DelayDistribution fsync(String text) {
     FsyncDelay delay = FsyncDelay.parse(text);
     return sampled(

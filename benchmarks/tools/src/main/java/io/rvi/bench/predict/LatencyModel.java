@@ -25,6 +25,8 @@ import java.util.Optional;
  *       marked {@link Estimate#atLeast}. For an external product, they matter as soon as appends
  *       overlap.
  *   <li>followers at different distances, a slow follower, packet loss and limited bandwidth;
+ *   <li>more than one flush for each fsync. The overhead of a backend that grows its file includes
+ *       the further flushes only at the speed of the bundle's disk.
  *   <li>replica counts and flush classes that the bundle did not measure, which get no estimate.
  * </ul>
  *

@@ -276,7 +276,7 @@ public final class Source {
     return Math.max(millis(environment().fsync()), addedFsyncMs());
   }
 
-  /** The usual delay that the run added to each fsync. */
+  /** The usual time that the run simulated for an fsync of overwritten data. */
   double addedFsyncMs() {
     return hasSimulatedDisk ? fsyncDelay().usual().meanNs() / 1e6 : 0;
   }
@@ -309,7 +309,7 @@ public final class Source {
   String disk() {
     if (hasSimulatedDisk) {
       String delay = settings().fsyncDelay().orElseThrow();
-      return "simulated fsync"
+      return (data.rules().chargesFlushes() ? "simulated flush" : "simulated fsync")
           + (FsyncDelay.stalls(delay) ? " with injected stalls: " : ": ")
           + delay;
     }
@@ -388,6 +388,8 @@ public final class Source {
         && settings().layout().equals(other.settings().layout())
         && rate() == other.rate()
         && fsyncDelay().equals(other.fsyncDelay())
+        && (!hasSimulatedDisk
+            || data.rules().chargesFlushes() == other.data.rules().chargesFlushes())
         && MeasuredNetwork.areSimilar(fsyncMs(), other.fsyncMs());
   }
 

@@ -571,6 +571,22 @@ final class ReviewTest {
     assertThat(kafkaBeside(both, kafka).isPresent()).isEqualTo(counts);
   }
 
+  @ParameterizedTest
+  @CsvSource({"20, simulated fsync: 2ms, false", "21, simulated flush: 2ms, true"})
+  void shouldTellDelayedCallsFromChargedFlushes(int rules, String words, boolean counts) {
+    run.setting("fsyncDelay", "2ms");
+    Source both = run.time(RAFT, "distance", "follower-40ms.p50", 900).published();
+    Source kafka =
+        new MadeUpRun('b')
+            .rules(rules)
+            .setting("fsyncDelay", "2ms")
+            .time(KAFKA, "distance", "follower-40ms.p50", 700)
+            .published();
+
+    assertThat(kafka.disk()).isEqualTo(words);
+    assertThat(kafkaBeside(both, kafka).isPresent()).isEqualTo(counts);
+  }
+
   private static Optional<MeasuredFigure> kafkaBeside(Source run, Source kafka) {
     return new Library(List.of(run, kafka))
         .ofKafkaAlone(run.read(Subject.ROUND_TRIPS, "follower-40ms.p50").get(0));
