@@ -13,20 +13,17 @@ import org.apache.commons.math3.stat.StatUtils;
  * assumptions. This one <b>assumes that noise from fork to fork is in proportion to noise from turn
  * to turn</b>, which many turns measure well. It averages the variance that this predicts with the
  * one that the forks show, and gives the prediction the weight of four more forks (a moderated t).
- * With more forks, the assumption fades. It fails if a host is steady within each fork but changes
- * between them, and the forks at hand happen to agree.
+ * It never takes less than the forks show, and with more forks the assumption fades. The interval
+ * is too narrow if forks differ by over twice the prediction, and those at hand happen to agree.
  */
 public enum ForkSpread {
   /** A fork's median is expected to stray as far as that of a single turn, as the host drifts. */
-  MEDIAN(1),
+  MEDIAN(1, 0.05),
   /** Both sides of a ratio share the host's drift, which leaves the luck of their clusters. */
-  RATIO(0.1);
+  RATIO(0.1, 0.03);
 
   /** The degrees of freedom that the predicted variance counts for. */
-  static final int ASSUMED_DEGREES = 4;
-
-  /** The standard deviation of the forks' logarithms that is expected even with equal turns. */
-  private static final double DEVIATION_MIN = 0.03;
+  private static final int ASSUMED_DEGREES = 4;
 
   /** So many neighbouring turns count as one independent turn. */
   private static final double CORRELATED_TURNS = 2;
@@ -36,7 +33,11 @@ public enum ForkSpread {
 
   private final double shareOfTurnVariance;
 
-  ForkSpread(double shareOfTurnVariance) {
+  /** The standard deviation of the forks' logarithms that is expected even with equal turns. */
+  private final double deviationMin;
+
+  ForkSpread(double shareOfTurnVariance, double deviationMin) {
+    this.deviationMin = deviationMin;
     this.shareOfTurnVariance = shareOfTurnVariance;
   }
 
@@ -50,14 +51,15 @@ public enum ForkSpread {
     double perTurn = turns.stream().mapToDouble(one -> 1.0 / one.length).average().orElseThrow();
     double predicted =
         turnVariance(turns) * (shareOfTurnVariance + CORRELATED_TURNS * perTurn)
-            + DEVIATION_MIN * DEVIATION_MIN;
+            + deviationMin * deviationMin;
     double variance = moderated(predicted, StatUtils.variance(forks), forks.length);
     return FewRepetitions.student(ASSUMED_DEGREES + forks.length - 1)
         * Math.sqrt(variance / forks.length);
   }
 
   static double moderated(double predicted, double observed, int forks) {
-    return (ASSUMED_DEGREES * predicted + (forks - 1) * observed) / (ASSUMED_DEGREES + forks - 1);
+    double sum = ASSUMED_DEGREES * predicted + (forks - 1) * observed;
+    return Math.max(observed, sum / (ASSUMED_DEGREES + forks - 1));
   }
 
   /** Uses quartiles, because a stall moves the median of a turn but not that of its fork. */

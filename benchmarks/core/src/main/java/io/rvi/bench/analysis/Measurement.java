@@ -117,9 +117,9 @@ public final class Measurement {
     return new Measurement(experiment, cell, Sample.Unit.TRIAL, trials);
   }
 
-  /** Creates a measurement of periods, into which the loads of several clusters were divided. */
-  public static Measurement ofPeriods(String experiment, String cell, long periods) {
-    return new Measurement(experiment, cell, Sample.Unit.PERIOD, periods);
+  /** Creates a measurement of so many observations of any kind. */
+  public static Measurement of(Sample.Unit unit, String experiment, String cell, long made) {
+    return new Measurement(experiment, cell, unit, made);
   }
 
   /** Records that the trials shared this many clusters. */

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -133,6 +134,18 @@ public final class PooledPercentile {
     }
     Figure figure = figure(responses, valueNs, forks >= rules.forksNeeded(), rules.seed(), remark);
     return responses.isExact ? figure : tooSlow();
+  }
+
+  /**
+   * Returns the percentile of all these operations. It is empty if it falls among failed ones, or
+   * depends on times that were not stored.
+   */
+  public static OptionalLong valueNs(double quantile, List<SlowestTimes> times) {
+    int[] once = new int[times.size()];
+    Arrays.fill(once, 1);
+    Ranking responses = new Ranking(quantile, times, SlowestTimes::responseNs);
+    long valueNs = responses.at(once);
+    return responses.isExact && valueNs != FAILED ? OptionalLong.of(valueNs) : OptionalLong.empty();
   }
 
   private static Figure figure(

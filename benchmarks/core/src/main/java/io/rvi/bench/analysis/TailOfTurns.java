@@ -5,7 +5,6 @@ import io.rvi.bench.finding.Slices.Slice;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.apache.commons.math3.special.Gamma;
 import org.apache.commons.math3.stat.StatUtils;
@@ -20,8 +19,13 @@ import org.jspecify.annotations.Nullable;
  * (the gamma interval of Fay and Feuer). The interval is then widened by the {@linkplain ForkSpread
  * margin of the median}, because another fork may be faster or slower as a whole.
  *
+ * <p>A turn stores only some ranks of its times, and the others are interpolated. The p99 can
+ * therefore differ by some percent from that of the raw samples, where the tail is sparse.
+ *
  * <p>No sample rules out stalls that it did not meet. The upper bound <b>assumes that those would
- * delay a twelfth of a turn's appends</b>, or as many as the worst turn that was seen.
+ * delay a twelfth of a turn's appends</b>, or as many as the worst run of turns that was seen. Both
+ * bounds <b>assume that stalls are about a third more or less frequent in another fork</b>, unless
+ * the forks show more.
  */
 public final class TailOfTurns {
   /** The time of a failed append. */
@@ -36,12 +40,18 @@ public final class TailOfTurns {
   private static final double NORMAL_DEVIATIONS = 1.96;
   private static final double UNSEEN_STALL_TURNS = 1.0 / 12;
 
+  /** How much a fork's share of slow appends is expected to differ, relative to that share. */
+  private static final double SHARE_DEVIATION = 1.0 / 3;
+
   /** One fork within this factor leaves two forks and their difference within about as much. */
   private static final double PRECISE_FACTOR = 1.25;
 
   private final List<List<Slice>> forks;
   private final long appends;
   private final long slowestNs;
+
+  /** Allows for the error of a variance that is itself estimated. */
+  private final double widening;
 
   /** A p99 and its interval. Each of them may be {@link #FAILED}. */
   public record Bounds(long lowNs, long valueNs, long highNs) {}
@@ -56,6 +66,8 @@ public final class TailOfTurns {
             .flatMap(turn -> turn.slowestNs().stream())
             .filter(ns -> ns != FAILED)
             .reduce(0L, Math::max);
+    int degrees = forks.stream().mapToInt(turns -> runs(turns) - 1).sum();
+    widening = FewRepetitions.student(Math.max(1, degrees)) / NORMAL_DEVIATIONS;
   }
 
   /**
@@ -92,9 +104,14 @@ public final class TailOfTurns {
     return quantileNs(QUANTILE);
   }
 
-  /** Returns the interval, or empty if the turns are too few for an upper bound. */
-  public Optional<Bounds> bounds() {
-    return isSurelyRare(new Count(0, 0, 0)) ? Optional.of(widened(ofShares())) : Optional.empty();
+  /** Whether the turns can give an upper bound. If not, it is {@link #FAILED}. */
+  public boolean hasEnoughTurns() {
+    return isSurelyRare(new Count(0, 0, 0));
+  }
+
+  /** The p99 with its interval. */
+  public Bounds bounds() {
+    return widened(ofShares());
   }
 
   private Bounds ofShares() {
@@ -146,34 +163,36 @@ public final class TailOfTurns {
     return low;
   }
 
-  /** The appends above a time, the variance of their number, and the most in any one turn. */
-  private record Count(double sum, double variance, double worstTurn) {}
+  /** The appends above a time, the variance of their number, and the most in any run of turns. */
+  private record Count(double sum, double variance, double worstRun) {}
 
   private Count above(long ns) {
     double[] each = new double[forks.size()];
     double within = 0;
-    long worst = 0;
-    int batches = 0;
+    double worst = 0;
     for (int fork = 0; fork < each.length; fork++) {
       List<Slice> turns = forks.get(fork);
-      int count = Math.max(1, (int) Math.sqrt(turns.size()) * 2);
-      double[] slow = new double[Math.min(count, turns.size())];
+      double[] slow = new double[runs(turns)];
       double[] all = new double[slow.length];
       for (int i = 0; i < turns.size(); i++) {
-        long slower = SliceMarks.slowerThan(turns.get(i), ns);
-        slow[i * slow.length / turns.size()] += slower;
+        slow[i * slow.length / turns.size()] += SliceMarks.slowerThan(turns.get(i), ns);
         all[i * slow.length / turns.size()] += turns.get(i).operations();
-        worst = Math.max(worst, slower);
       }
+      worst = Math.max(worst, StatUtils.max(slow));
       each[fork] = Arrays.stream(slow).sum();
       within += Math.max(each[fork], varianceOfSum(slow, all));
-      batches += slow.length;
     }
     double between =
         varianceOfSum(each, forks.stream().mapToDouble(TailOfTurns::appends).toArray());
-    double variance = Math.max(within, ForkSpread.moderated(within, between, each.length));
-    double widening = FewRepetitions.student(Math.max(1, batches - each.length)) / NORMAL_DEVIATIONS;
-    return new Count(Arrays.stream(each).sum(), variance * widening * widening, (double) worst);
+    double sum = Arrays.stream(each).sum();
+    double predicted = within + StatUtils.sumSq(each) * SHARE_DEVIATION * SHARE_DEVIATION;
+    double variance = Math.max(within, ForkSpread.moderated(predicted, between, each.length));
+    return new Count(sum, variance * widening * widening, worst);
+  }
+
+  /** The number of runs of neighbouring turns. They grow longer as there are more turns. */
+  private static int runs(List<Slice> turns) {
+    return Math.min(turns.size(), 2 * (int) Math.sqrt(turns.size()));
   }
 
   /** The variance of the sum of counts, if each of their groups is drawn as a whole. */
@@ -192,8 +211,8 @@ public final class TailOfTurns {
   }
 
   private boolean isSurelyRare(Count count) {
-    double turns = forks.stream().mapToInt(List::size).sum();
-    double unseen = Math.max(count.worstTurn, Math.max(1, UNSEEN_STALL_TURNS * appends / turns));
+    int turns = forks.stream().mapToInt(List::size).sum();
+    double unseen = Math.max(count.worstRun, Math.max(1, UNSEEN_STALL_TURNS * appends / turns));
     return chanceOfRare(count.sum + unseen, count.variance + unseen * unseen) > 1 - ERROR_EACH_SIDE;
   }
 

@@ -51,12 +51,15 @@
  * clusters contains the true mean in 96% to 98% of the runs. Over two clusters, it does so in about
  * 95% if the clusters are alike, but in only 64% to 83% if half of the variance lies between them.
  *
- * <p>With periods, the standard error is the standard deviation of the periods' logarithms, divided
- * by the square root of the number of forks, and Student's t has one degree of freedom less than
- * there are periods. With three or four forks, only a pooled percentile gets this interval, and
- * other figures get Student's interval over the forks. {@code PeriodsTest} checks the method. One
- * fork is not enough, because forks differ by more than their periods do. The trend test needs
- * three forks, and the verdicts of {@code compare} need five.
+ * <p>A paired JMH benchmark gets its intervals from turns: see {@link
+ * io.rvi.bench.analysis.ForkSpread} and {@link io.rvi.bench.analysis.TailOfTurns}, and {@code
+ * TurnIntervalsTest} for their coverage. Bundles of rules version 20 have periods instead. With
+ * periods, the standard error is the standard deviation of the periods' logarithms, divided by the
+ * square root of the number of forks, and Student's t has one degree of freedom less than there are
+ * periods. With three or four forks, only a pooled percentile gets this interval, and other figures
+ * get Student's interval over the forks. {@code PeriodsTest} checks the method. One fork is not
+ * enough, because forks differ by more than their periods do. The trend test needs three forks, and
+ * the verdicts of {@code compare} need five.
  *
  * <h2>Odd against even repetitions</h2>
  *

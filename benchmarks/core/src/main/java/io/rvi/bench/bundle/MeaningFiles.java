@@ -18,7 +18,7 @@ import java.util.Map;
 public final class MeaningFiles {
 
   /** The version of {@link RunFiles#BASIS} that this release writes. */
-  public static final int BASIS_VERSION = 3;
+  public static final int BASIS_VERSION = 4;
 
   private static final int PROBLEMS_VERSION = 1;
 

@@ -24,7 +24,7 @@ public record CitingRule(Meanings meanings, Rules rules, Qualifiers qualifiers, 
    * The minimum number of clusters for a time to be citable. Trials on the same cluster share
    * random conditions, such as the placement of the leader and of threads.
    */
-  private static final int CLUSTERS_MIN = 2;
+  public static final int CLUSTERS_MIN = 2;
 
   /** The units of times, and of the rates and ratios that follow from them. */
   private static final Set<String> TIMES = Set.of("ns", "us", "ms", "s", "records/s", "ops/s", "x");

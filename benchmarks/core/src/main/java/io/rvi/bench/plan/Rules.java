@@ -313,6 +313,14 @@ public record Rules(int version) {
     return version >= 20;
   }
 
+  /**
+   * Whether the intervals of a paired JMH benchmark come from its turns instead of from periods,
+   * and its p99 is always that of all forks' appends.
+   */
+  public boolean resamplesTurns() {
+    return version >= 21;
+  }
+
   /** Whether a trial that is void before its fault is replaced. */
   public boolean replacesVoidTrials() {
     return version >= 19;

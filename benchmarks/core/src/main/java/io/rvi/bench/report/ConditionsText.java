@@ -229,13 +229,13 @@ public record ConditionsText(ReportData data) {
     return new Chart(id, finding, title, new Caveats(data).warning(figures), footer, plot);
   }
 
-  /** A figure counts its periods if it has any, and those must not pass for clusters. */
+  /** A figure counts its periods or turns if it has any, and those must not pass for clusters. */
   private String sampleOf(List<CitedFigure> figures, String noun) {
     List<Sample> samples =
         figures.stream()
             .flatMap(one -> Stream.ofNullable(data.meanings().basis(one).sample()))
             .toList();
-    return samples.stream().anyMatch(one -> one.unit() == Sample.Unit.PERIOD)
+    return samples.stream().anyMatch(one -> one.unit().isPartOfLoad())
         ? Sample.words(samples)
         : Figures.sample(figures, noun);
   }

@@ -44,14 +44,15 @@ record P99Limit(Duration limit) {
       return Verdict.MISSED;
     }
     CitedFigure figure = p99.figure();
-    if (!p99.isCitable() || !Figures.hasInterval(figure)) {
-      return Verdict.NOT_JUDGED;
-    }
     LimitRule rule =
         LimitRule.ofP99(
             figure,
             p99.run().doubts(figure).isEmpty(),
-            p99.run().figures().pooling(List.of(figure)).isPresent());
+            p99.run().figures().pooling(List.of(figure)).isPresent(),
+            p99.run().sample(figure));
+    if (!p99.isCitable() || !(Figures.hasInterval(figure) || rule.canReject())) {
+      return Verdict.NOT_JUDGED;
+    }
     if (LimitRule.isAbove(figure, in(figure.unit()))) {
       return rule.canReject() ? Verdict.MISSED : Verdict.PROBABLY_MISSED;
     }

@@ -258,6 +258,10 @@ final class Readings {
     return data == null ? "" : data.meanings().basis(figure).load();
   }
 
+  @Nullable Sample sample(CitedFigure figure) {
+    return data == null ? null : data.meanings().basis(figure).sample();
+  }
+
   /**
    * Describes the distinct sample sizes of these readings, such as {@code 5 trials}. The result may
    * be empty.

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that version 3 of {@code basis.json} stores what a reader infers for versions 1 and 2. */
+/** Tests that today's {@code basis.json} stores what a reader infers for versions 1 and 2. */
 @Tag("slow")
 final class BasisVersionsTest {
   private static final String POWER_LOSSES = "20270105T033658Z-3e9a6f3a";
@@ -56,7 +56,7 @@ final class BasisVersionsTest {
 
     Bundle current = withCurrentBases(old);
 
-    assertThat(version(current)).isEqualTo(3);
+    assertThat(version(current)).isEqualTo(4);
     assertThat(current.figures()).isEqualTo(figures);
     assertThat(contexts(current)).isEqualTo(inferred);
   }

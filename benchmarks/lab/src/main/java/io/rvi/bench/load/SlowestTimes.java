@@ -43,7 +43,12 @@ public record SlowestTimes(
    * bundle calls this method on the raw data, and compares the result with the stored times.
    */
   public SlowestTimes stored() {
-    int kept = (int) Math.min(responseNs.size(), operations / KEPT_PART + 2);
+    return first(operations / KEPT_PART + 2);
+  }
+
+  /** Returns at most so many of the slowest times. */
+  public SlowestTimes first(long most) {
+    int kept = (int) Math.min(responseNs.size(), most);
     return new SlowestTimes(
         operations, failed, responseNs.subList(0, kept), serviceNs.subList(0, kept));
   }

@@ -52,7 +52,12 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   record Measured(
       CitedFigure figure, Sentence words, boolean canAdmit, boolean canReject, double timerMs) {
     static Measured p99(Source source, CitedFigure figure, Sentence words) {
-      LimitRule rule = LimitRule.ofP99(figure, isSound(source, figure), source.isPooled(figure));
+      LimitRule rule =
+          LimitRule.ofP99(
+              figure,
+              isSound(source, figure),
+              source.isPooled(figure),
+              source.data().meanings().basis(figure).sample());
       return new Measured(figure, words, rule.canAdmit(), rule.canReject(), 0);
     }
 

@@ -5,7 +5,6 @@ import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.analysis.Measurement;
 import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.figure.Basis;
-import io.rvi.bench.figure.CitingRule;
 import io.rvi.bench.figure.DecisionTable;
 import io.rvi.bench.figure.FigureContext.Role;
 import io.rvi.bench.figure.FigureId;
@@ -155,7 +154,7 @@ public abstract class JmhAnalysis implements Analysis {
         score.main().equals(MainFigure.LOST) && Figures.value(score.cited()) > 0,
         Severity.UNSAFE,
         new Warning(Mark.PROMISE_BROKEN));
-    int needed = CitingRule.clustersNeeded(entry.periods().perFork());
+    int needed = entry.forksNeeded();
     if (kind.isUnderLoad() && entry.forks() < needed) {
       String text = DecisionTable.PREVIEW + ", fewer than " + needed + " forks";
       verdict.add(new Problem(Severity.DEGRADED, Problem.Scope.LOADS, null, text, text));
@@ -199,7 +198,8 @@ public abstract class JmhAnalysis implements Analysis {
   public List<DescribedFigure> headlineFigures(RunData run) {
     JmhPlan asked = JmhPlan.of(run);
     return Stream.concat(
-            JmhResults.of(run).scores().stream().map(score -> describe(score, 0, asked)),
+            JmhResults.of(run).scores().stream()
+                .map(score -> describe(score, score.pooledOperations(), asked)),
             PooledTail.of(run).stream()
                 .map(tail -> describe(tail.score(), tail.operations(), asked)))
         .toList();
@@ -209,12 +209,8 @@ public abstract class JmhAnalysis implements Analysis {
     Combination combination = score.entry().combination();
     int size = Math.max(1, score.figure().forks());
     int forks = score.entry().forks();
-    Measurement sample =
-        score.entry().periods().perFork() > 1 && size > forks
-            ? Measurement.ofPeriods(NAME, score.cell().name(), size)
-            : Measurement.ofTrials(NAME, score.cell().name(), size);
     Measurement how =
-        sample
+        Measurement.of(score.sampleUnit(), NAME, score.cell().name(), size)
             .onClusters(Math.min(forks, size))
             .pooledOver(pooledOperations)
             .on(score.cell())

@@ -7,6 +7,7 @@ import io.rvi.bench.analysis.FewRepetitions;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.analysis.LoadFigures;
 import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.figure.CitingRule;
 import io.rvi.bench.figure.Figure;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Rules;
@@ -28,7 +29,12 @@ import tools.jackson.databind.JsonNode;
  * @param rules the rules that the entry was measured under
  */
 record JmhEntry(
-    Combination combination, JsonNode json, String variant, Rules rules, Periods periods) {
+    Combination combination,
+    JsonNode json,
+    String variant,
+    Rules rules,
+    Periods periods,
+    Turns turns) {
 
   /**
    * The fewest forks for a confidence interval. With two forks, Student's interval is too wide to
@@ -37,17 +43,25 @@ record JmhEntry(
   static final int FORKS_FOR_INTERVAL = 3;
 
   JmhEntry(Combination combination, JsonNode json, String variant, Rules rules) {
-    this(combination, json, variant, rules, Periods.NONE);
+    this(combination, json, variant, rules, Periods.NONE, Turns.NONE);
   }
 
-  /** Adds the periods, which only a bundle has. */
+  /** Adds the periods or turns, which only a bundle has. */
   JmhEntry in(RunData run) {
-    return new JmhEntry(combination, json, variant, rules, Periods.of(run, this));
+    return new JmhEntry(
+        combination, json, variant, rules, Periods.of(run, this), Turns.of(run, this));
   }
 
   /** Returns a name that identifies this entry among a bundle's entries for one cell. */
   String name() {
     return combination.name() + variant;
+  }
+
+  /** The fewest forks with which its times may be cited. */
+  int forksNeeded() {
+    return turns.areStored()
+        ? CitingRule.CLUSTERS_MIN
+        : CitingRule.clustersNeeded(periods.perFork());
   }
 
   /** Returns the number of forks that ended with a result. */
@@ -73,9 +87,13 @@ record JmhEntry(
 
   /**
    * Describes the iterations, for example {@code measured in 5 iterations of 2 s}. Returns an empty
-   * string if they have no fixed length and no periods.
+   * string if they have no fixed length and no periods or turns.
    */
   String iterations() {
+    if (turns.giveIntervals()) {
+      return "in time windows that the designs take in turns, on each of %d sets of fresh JVMs"
+          .formatted(forks());
+    }
     if (periods.perFork() > 1 && forks() > 1) {
       return "as %d periods on each of %d sets of fresh JVMs".formatted(periods.perFork(), forks());
     }
@@ -206,8 +224,10 @@ record JmhEntry(
           Figure.missing("ms", LoadFigures.RATE_MISSED).withMarks(List.of(Mark.SATURATED));
       return Optional.of(new Score(this, cell, main, none, List.of(), "averaged over forks"));
     }
-    JsonNode metric = secondary(label(cell, main));
-    return score(cell, main, metric);
+    return turns
+        .p99(cell, main)
+        .map(p99 -> new Score(this, cell, main, p99.figure(), p99.values(), "all forks pooled"))
+        .or(() -> score(cell, main, secondary(label(cell, main))));
   }
 
   private List<Score> fromPrimary() {
@@ -287,11 +307,17 @@ record JmhEntry(
           case OUTAGE -> Map.entry(mean(values, unit, trials), "averaged over forks");
           case LATENCY, TAIL, RATE ->
               Map.entry(
-                  periods.applyTo(mean(values, unit, values.size()), cell, main),
+                  withInterval(mean(values, unit, values.size()), values, cell, main),
                   "averaged over forks");
         };
     Figure marked = marked(found.getKey(), cell, main, valuesByFork(metric));
     return Optional.of(new Score(this, cell, main, marked, values, found.getValue()));
+  }
+
+  private Figure withInterval(Figure mean, List<List<Double>> values, Cell cell, MainFigure main) {
+    return turns.areStored()
+        ? turns.applyTo(mean, values, cell, main)
+        : periods.applyTo(mean, cell, main);
   }
 
   /**

@@ -27,6 +27,8 @@ import org.apache.commons.math3.stat.StatUtils;
  * <p>The periods of a fork share its JVMs and its minute of the host's time, so they are not
  * independent. They only estimate the spread, and the standard error counts just the forks.
  *
+ * <p>Only bundles of rules version 20 have periods. Later ones have {@link Turns}.
+ *
  * @param forks empty if the entry's forks are not divided
  */
 record Periods(List<StoredFork> forks) {
@@ -39,7 +41,9 @@ record Periods(List<StoredFork> forks) {
   private static final double TAIL = 0.99;
 
   static Periods of(RunData run, JmhEntry entry) {
-    return entry.rules().dividesFewForks() && entry.forks() < CitingRule.MEASUREMENTS_MIN
+    return entry.rules().dividesFewForks()
+            && !entry.rules().resamplesTurns()
+            && entry.forks() < CitingRule.MEASUREMENTS_MIN
         ? new Periods(StoredFork.all(run, entry))
         : NONE;
   }

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  * cells in each fork). As in a run without JMH, it is reported when a single repetition has too few
  * appends for a p99. JMH's results cannot contain it, because a fork does not see the other forks.
  *
+ * <p>From rules version 21 on, {@link TurnsP99} takes its place.
+ *
  * @param operations the number of appends from which the p99 is computed
  */
 record PooledTail(Score score, long operations) {
@@ -48,7 +50,7 @@ record PooledTail(Score score, long operations) {
   private static Stream<PooledTail> of(RunData run, JmhEntry entry) {
     List<StoredFork> forks = StoredFork.all(run, entry);
     LoadFigures rules = new LoadFigures(run.plan());
-    return forks.isEmpty()
+    return forks.isEmpty() || entry.turns().areStored()
         ? Stream.empty()
         : entry.combination().cells().stream()
             .flatMap(

@@ -4,6 +4,7 @@ import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.figure.CitedFigure;
 import io.rvi.bench.figure.CitingRule;
 import io.rvi.bench.figure.Figure;
+import io.rvi.bench.figure.Sample;
 import io.rvi.bench.figure.Uncitable;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.Cell;
@@ -31,6 +32,24 @@ record Score(
   CitedFigure cited() {
     String metric = entry.combination().name() + "." + main.name() + entry.variant();
     return Figures.cite(JMH + "/" + cell.name() + "/" + metric, figure);
+  }
+
+  /** What {@code figure.forks()} counts. */
+  Sample.Unit sampleUnit() {
+    if (figure.forks() <= entry.forks()) {
+      return Sample.Unit.TRIAL;
+    }
+    if (entry.turns().areStored()) {
+      return Sample.Unit.TURN;
+    }
+    return entry.periods().perFork() > 1 ? Sample.Unit.PERIOD : Sample.Unit.TRIAL;
+  }
+
+  /** The number of appends behind a p99 from turns, or 0 for another figure. */
+  long pooledOperations() {
+    return figure.value() == null
+        ? 0
+        : entry.turns().p99(cell, main).map(TurnsP99::operations).orElse(0L);
   }
 
   /** Returns the reasons why this score must not be cited. */

@@ -106,7 +106,7 @@ final class ScoresFile {
     ObjectNode percentiles = metric.putObject("scorePercentiles");
     for (String percent : PERCENTILES) {
       int rank = (int) Math.ceil(Double.parseDouble(percent) / 100 * sorted.size());
-      percentiles.put(percent, sorted.get(Math.max(0, rank - 1)));
+      percentiles.put(percent, sorted.isEmpty() ? value : sorted.get(Math.max(0, rank - 1)));
     }
     metric.put("scoreUnit", figure.unit());
     ArrayNode raw = metric.putArray("rawData");

@@ -1,13 +1,20 @@
 package io.rvi.bench.experiment.jmh;
 
 import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.bundle.OperationTimes;
 import io.rvi.bench.bundle.RunFiles;
+import io.rvi.bench.figure.FigureContext.Role;
 import io.rvi.bench.finding.BaselineFinding;
 import io.rvi.bench.finding.Findings;
 import io.rvi.bench.finding.LoadFinding;
+import io.rvi.bench.finding.Slices;
+import io.rvi.bench.finding.Slices.Slice;
+import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.verify.RawCheck;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +22,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** What one fork of a paired benchmark left in the bundle. */
-record StoredFork(Plan plan, Findings findings) {
+record StoredFork(String directory, Plan plan, Findings findings) {
 
   /**
    * Returns every fork of an entry, provided that each stored exactly one trial. Otherwise returns
@@ -40,13 +47,48 @@ record StoredFork(Plan plan, Findings findings) {
       if (plan.isEmpty() || findings.isEmpty()) {
         return List.of();
       }
-      forks.add(new StoredFork(plan.get(), findings.get()));
+      forks.add(new StoredFork(directory, plan.get(), findings.get()));
     }
     return forks;
   }
 
   Stream<LoadFinding> loads(String cell) {
     return findings.loads(cell).stream();
+  }
+
+  /** The turns of a design or of its baseline; empty if it has none. */
+  List<Slice> turns(Cell cell, Role role) {
+    return role == Role.BASELINE
+        ? first(baselines(cell).flatMap(one -> Stream.ofNullable(one.slices())))
+        : turns(cell.name());
+  }
+
+  /**
+   * Returns the slowest times of a design, up to {@code most}, or the stored ones of its baseline.
+   * A long load has none, and neither has a baseline that was long enough for its own p99.
+   */
+  Optional<SlowestTimes> slowest(RunData run, Cell cell, Role role, long most) {
+    if (role == Role.BASELINE) {
+      return baselines(cell).flatMap(one -> Stream.ofNullable(one.slowest())).findFirst();
+    }
+    String file = directory + cell.name() + "/latency.csv.gz";
+    if (!run.has(file)) {
+      return Optional.empty();
+    }
+    try {
+      long warmUpNs = plan.loadSpec().warmUp().toNanos();
+      return Optional.of(OperationTimes.read(run.path(file), warmUpNs).slowest().first(most));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  List<Slice> turns(String cell) {
+    return first(loads(cell).flatMap(one -> Stream.ofNullable(one.slices())));
+  }
+
+  private static List<Slice> first(Stream<Slices> loads) {
+    return loads.findFirst().map(Slices::each).orElse(List.of());
   }
 
   Stream<BaselineFinding> baselines(Cell cell) {

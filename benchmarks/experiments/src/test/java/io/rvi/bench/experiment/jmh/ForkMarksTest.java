@@ -150,6 +150,7 @@ final class ForkMarksTest {
   @Tag("slow")
   void shouldNotMarkRealMediansThatStarvedForksHardlyMoved() {
     assertThat(JmhResults.of(published()).scores())
+        .filteredOn(score -> score.main().kind() != MainFigure.Kind.TAIL)
         .map(Score::figure)
         .filteredOn(figure -> !figure.remark().isEmpty())
         .hasSize(8)
@@ -159,8 +160,8 @@ final class ForkMarksTest {
   @Test
   @Tag("slow")
   void shouldCountTheMarkedForksOfAPooledTail() {
-    assertThat(PooledTail.of(published()))
-        .map(tail -> tail.score().cited())
+    assertThat(JmhResults.of(published()).scores())
+        .map(Score::cited)
         .filteredOn(p99 -> p99.id().toString().endsWith("raft-n5-group-1024/LatencyByReplicas.p99"))
         .singleElement()
         .satisfies(

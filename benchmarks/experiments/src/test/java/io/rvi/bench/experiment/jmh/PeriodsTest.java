@@ -93,7 +93,9 @@ final class PeriodsTest {
 
   @Test
   void shouldNotDivideFiveForksOrThoseOfEarlierRules() {
-    assertThat(ENTRY.periods()).isEqualTo(Periods.NONE);
+    JmhEntry earlier = new JmhEntry(ENTRY.combination(), ENTRY.json(), "", new Rules(20));
+
+    assertThat(Periods.of(PUBLISHED, earlier)).isEqualTo(Periods.NONE);
     assertThat(new Rules(19).dividesFewForks()).isFalse();
   }
 
