@@ -71,7 +71,7 @@ public class FailuresTolerated {
   /** The parameters of a trial. */
   @State(Scope.Benchmark)
   public static class Faults {
-    /** Appends per second while replicas are killed. */
+    /** Appends per second while replicas are killed. At 20 or fewer, no stall is timed. */
     @Param("200")
     public int ratePerSecond;
 

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.slow.SlowRun;
 import io.rvi.bench.experiment.tolerance.CrashTrial;
 import io.rvi.bench.experiment.tolerance.LossTrial;
 import io.rvi.bench.experiment.tolerance.Machines;
+import io.rvi.bench.experiment.tolerance.StallTiming;
 import io.rvi.bench.experiment.tolerance.Variants;
 import io.rvi.bench.finding.CellFinding;
 import io.rvi.bench.finding.CrashFinding;
@@ -88,7 +89,9 @@ class RealTrialsTest {
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
       Path history = directory.resolve("history");
       CrashTrial.Result result =
-          new CrashTrial(new Machines(cluster, false), cell, LOAD_SPEC, variant, 5, 0).run(history);
+          new CrashTrial(
+                  new Machines(cluster, false), cell, LOAD_SPEC, variant, 5, StallTiming.EACH_KILL)
+              .run(history);
       finding = result.finding();
     }
 

@@ -46,11 +46,11 @@ final class CellTrial {
   }
 
   /** Runs the trial, unless a load in the same step has just failed, and records the finding. */
-  CellFinding run() throws InterruptedException {
+  CellFinding run(StallTiming stalls) throws InterruptedException {
     List<CellFinding> earlier = context.found().cells;
     boolean loadFailed =
         Loads.hasLoad(loadSpec) && earlier.get(earlier.size() - 1).failure() != null;
-    CrashSeries crashes = new CrashSeries(context, loadSpec, cell, fork, false, 0);
+    CrashSeries crashes = new CrashSeries(context, loadSpec, cell, fork, false, stalls);
     String failure = cell.crashes() && !loadFailed ? StepWork.failure(() -> run(crashes)) : null;
     CellFinding found = new CellFinding(cell.name(), fork, null, crashes.finding(), loss, failure);
     context.found().add(found);
@@ -58,8 +58,9 @@ final class CellTrial {
   }
 
   /** Runs the trial with all nodes in this JVM, and returns the finding without recording it. */
-  CellFinding runHalted(int restoredLeaders) throws InterruptedException {
-    CrashSeries crashes = new CrashSeries(context, loadSpec, cell, fork, false, restoredLeaders);
+  CellFinding runHalted() throws InterruptedException {
+    CrashSeries crashes =
+        new CrashSeries(context, loadSpec, cell, fork, false, StallTiming.THREE_LEADERS);
     String failure = StepWork.failure(() -> crashes.run(ClusterSpec::embedded, this::loseDisks));
     return new CellFinding(cell.name(), fork, null, crashes.finding(), loss, failure);
   }

@@ -22,7 +22,8 @@ final class ColocatedTrial {
   Colocation.Finding run() throws InterruptedException {
     Cell cell = trial.cell();
     int servers = Colocation.servers(cell.replicas());
-    CrashSeries crashes = new CrashSeries(context, loadSpec, cell, trial.fork(), true, 0);
+    CrashSeries crashes =
+        new CrashSeries(context, loadSpec, cell, trial.fork(), true, StallTiming.EACH_KILL);
     String failure =
         StepWork.failure(
             () ->

@@ -17,10 +17,8 @@ record Crash(List<NodeId> nodes, int down, long atNs, @Nullable Recovery recover
     return recovery == Recovery.RESUMED;
   }
 
-  /**
-   * Converts the kill of a single node to a finding. Its outage is measured up to {@code untilNs}.
-   */
-  CrashFinding.Kill asKill(boolean ofLeader, OperationLog operations, long untilNs) {
+  /** Converts the kill of a single node to a finding. */
+  CrashFinding.Kill asKill(boolean ofLeader, @Nullable Long outageNs) {
     boolean isKnown = resumed() || recovery == Recovery.STOPPED;
     return new CrashFinding.Kill(
         nodes.get(0),
@@ -28,7 +26,7 @@ record Crash(List<NodeId> nodes, int down, long atNs, @Nullable Recovery recover
         down,
         atNs / 1_000_000,
         isKnown ? resumed() : null,
-        outageNs(operations, untilNs),
+        outageNs,
         proof);
   }
 

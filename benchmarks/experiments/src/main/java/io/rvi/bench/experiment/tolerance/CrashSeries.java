@@ -30,7 +30,7 @@ final class CrashSeries {
   private final LoadSpec loadSpec;
   private final int fork;
   private final boolean isColocated;
-  private final int restoredLeaders;
+  private final StallTiming stalls;
   private final Cell cell;
   private final RepeatedCrashes trials;
 
@@ -46,13 +46,13 @@ final class CrashSeries {
       Cell cell,
       int fork,
       boolean isColocated,
-      int restoredLeaders) {
+      StallTiming stalls) {
     this.context = context;
     this.loadSpec = loadSpec;
     this.cell = cell;
     this.fork = fork;
     this.isColocated = isColocated;
-    this.restoredLeaders = restoredLeaders;
+    this.stalls = stalls;
     this.trials = new RepeatedCrashes(Machines.theory(cell, isColocated));
   }
 
@@ -119,7 +119,7 @@ final class CrashSeries {
     Machines machines = new Machines(cluster, isColocated);
     CrashVariant variant = Variants.crash(fork, cell);
     CrashTrial.Result result =
-        new CrashTrial(machines, cell, own, variant, context.seed(), restoredLeaders)
+        new CrashTrial(machines, cell, own, variant, context.seed(), stalls)
             .run(file(name + ".history"));
     trials.add(result.finding());
     Step step = new Step.CellStep(cell, fork);

@@ -23,9 +23,6 @@ import java.util.stream.Stream;
 /**
  * Kills replicas under load, one after another or all at once, and checks after each kill whether
  * writes resume. Then restarts all of them and reads every log back.
- *
- * @param restoredLeaders how many times the leader is killed and restarted beforehand, to measure
- *     the median stall after a leader crash
  */
 public record CrashTrial(
     Machines machines,
@@ -33,7 +30,7 @@ public record CrashTrial(
     LoadSpec loadSpec,
     CrashVariant variant,
     long seed,
-    int restoredLeaders) {
+    StallTiming stalls) {
 
   /** A safety limit on the load's duration. A trial normally stops the load earlier. */
   private static final Duration LOAD_MAX = Duration.ofMinutes(20);
@@ -69,12 +66,14 @@ public record CrashTrial(
     Kills kills =
         new Kills(
             new HealthyGap(scene),
-            Stream.generate(() -> new RestoredCrash(scene, true)).limit(restoredLeaders).toList(),
+            Stream.generate(() -> new RestoredCrash(scene, true))
+                .limit(stalls.restoredLeaders)
+                .toList(),
             new RestoredCrash(scene, false),
             new KillSequence(scene, variant == CrashVariant.IN_TURN_LEADER_FIRST),
             new SimultaneousKills(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER));
     boolean isWhole = true;
-    if (!machines.hostZooKeeper() && RestoredCrash.precedes(variant, cell)) {
+    if (!machines.hostZooKeeper() && RestoredCrash.precedes(variant, cell, stalls)) {
       isWhole = kills.healthy().run();
       for (RestoredCrash leader : kills.leaders()) {
         isWhole = isWhole && leader.run();
@@ -107,7 +106,7 @@ public record CrashTrial(
     OperationLog operations = ended.load().operations();
     CrashFinding finding =
         new CrashFinding(
-            kills.sequence().findings(operations, restartNs),
+            kills.sequence().findings(operations, restartNs, stalls),
             ended.audit(),
             ended.load().counts(),
             tookMs,

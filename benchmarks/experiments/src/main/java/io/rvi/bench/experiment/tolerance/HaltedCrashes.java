@@ -18,13 +18,6 @@ import java.util.concurrent.Semaphore;
  * trials spend most of their time waiting, so they run concurrently.
  */
 record HaltedCrashes(LoadSpec loadSpec, List<Cell> cells, int fork, LossSteps steps) {
-  /**
-   * How many times the leader is killed and restarted before the trial starts to count the crashes
-   * that the cluster tolerates. These kills and the first counted kill give three stalls, so the
-   * median stall tolerates one outlier.
-   */
-  private static final int RESTORED_LEADERS = 2;
-
   private static final double SECONDS = 25;
 
   /**
@@ -51,8 +44,7 @@ record HaltedCrashes(LoadSpec loadSpec, List<Cell> cells, int fork, LossSteps st
           () -> {
             room.acquire(nodes);
             try {
-              return new CellTrial(context, loadSpec, cell, fork, steps)
-                  .runHalted(RESTORED_LEADERS);
+              return new CellTrial(context, loadSpec, cell, fork, steps).runHalted();
             } finally {
               room.release(nodes);
             }

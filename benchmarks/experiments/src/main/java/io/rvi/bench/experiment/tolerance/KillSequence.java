@@ -136,12 +136,14 @@ final class KillSequence {
     return refusal;
   }
 
-  List<CrashFinding.Kill> findings(OperationLog operations, long restartNs) {
+  List<CrashFinding.Kill> findings(OperationLog operations, long restartNs, StallTiming stalls) {
     List<CrashFinding.Kill> findings = new ArrayList<>();
     for (int i = 0; i < kills.size(); i++) {
       PendingKill kill = kills.get(i);
       long untilNs = i + 1 < kills.size() ? kills.get(i + 1).crash().atNs() : restartNs;
-      findings.add(kill.crash().asKill(kill.leader(), operations, untilNs));
+      Long outageNs =
+          stalls == StallTiming.NONE ? null : kill.crash().outageNs(operations, untilNs);
+      findings.add(kill.crash().asKill(kill.leader(), outageNs));
     }
     return findings;
   }

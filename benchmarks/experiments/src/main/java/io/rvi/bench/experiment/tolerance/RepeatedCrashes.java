@@ -18,13 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class RepeatedCrashes {
   private static final int UNDECIDED_MAX = 2;
 
-  /**
-   * The reduced append rate that is used after an undecided trial, in which the cluster was too
-   * slow to give a result. Reducing the rate is safe, because the number of tolerated crashes does
-   * not depend on the load.
-   */
-  private static final double LIGHT_RATE_PER_SECOND = 20;
-
   private final int theory;
   private final List<CrashFinding> trials = new ArrayList<>();
 
@@ -40,9 +33,14 @@ final class RepeatedCrashes {
     return trials.size();
   }
 
-  /** Returns the append rate of the next trial, which is reduced after an undecided trial. */
+  /**
+   * Returns the append rate of the next trial. It is reduced after an undecided trial, in which the
+   * cluster was too slow to give a result.
+   */
   double rate(double planned) {
-    return decided().size() < trials.size() ? Math.min(planned, LIGHT_RATE_PER_SECOND) : planned;
+    return decided().size() < trials.size()
+        ? Math.min(planned, StallTiming.COUNTING_RATE_PER_SECOND)
+        : planned;
   }
 
   /** Whether no further trial is needed. A repetition has at most three trials. */

@@ -35,9 +35,10 @@ final class RestoredCrash {
    * Whether a trial begins by killing and restarting a replica. That step is skipped if one crash
    * is expected to stop writes, because there would be no stall to measure.
    */
-  static boolean precedes(CrashVariant variant, Cell cell) {
+  static boolean precedes(CrashVariant variant, Cell cell, StallTiming stalls) {
     int theory = Predictions.tolerance(cell).writesResume();
-    return variant == CrashVariant.IN_TURN_LEADER_FIRST
+    return stalls != StallTiming.NONE
+        && variant == CrashVariant.IN_TURN_LEADER_FIRST
         && (theory == Predictions.NO_THEORY ? cell.replicas() >= 3 : theory > 0);
   }
 
@@ -75,6 +76,7 @@ final class RestoredCrash {
 
   /** Returns the finding of the kill, or empty if no replica was killed. */
   Optional<CrashFinding.Kill> finding(OperationLog operations) {
-    return Optional.ofNullable(crash).map(one -> one.asKill(ofLeader, operations, untilNs));
+    return Optional.ofNullable(crash)
+        .map(one -> one.asKill(ofLeader, one.outageNs(operations, untilNs)));
   }
 }

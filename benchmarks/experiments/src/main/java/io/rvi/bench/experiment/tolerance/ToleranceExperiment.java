@@ -233,18 +233,22 @@ public final class ToleranceExperiment extends ToleranceAnalysis implements Expe
           .filter(task -> cells.indexOf(cell) == 0);
     }
     LossSteps steps = LossSteps.of(plan, own.fork());
+    StallTiming stalls = StallTiming.of(plan.loadSpec());
     return Optional.of(
         new Task(
             "",
-            cell.crashes() ? seconds(loadSpec, cell, own.fork(), steps) : 0,
-            trial -> TrialLines.of(new CellTrial(trial, loadSpec, cell, own.fork(), steps).run())));
+            cell.crashes() ? seconds(loadSpec, cell, own.fork(), steps, stalls) : 0,
+            trial ->
+                TrialLines.of(
+                    new CellTrial(trial, loadSpec, cell, own.fork(), steps).run(stalls))));
   }
 
-  private static double seconds(LoadSpec loadSpec, Cell cell, int fork, LossSteps steps) {
+  private static double seconds(
+      LoadSpec loadSpec, Cell cell, int fork, LossSteps steps, StallTiming stalls) {
     return Estimates.start(cell, 1)
         + 2 * Estimates.READ_BACK_S
         + crash(loadSpec, cell, Predictions.tolerance(cell).writesResume())
-        + (RestoredCrash.precedes(Variants.crash(fork, cell), cell)
+        + (RestoredCrash.precedes(Variants.crash(fork, cell), cell, stalls)
             ? healthyGapAndFollowerCrash(cell)
             : 0)
         + (CellTrial.triesLosses(loadSpec, cell) ? loss(loadSpec, cell, steps) : 0);

@@ -65,7 +65,8 @@ class ColocationTest {
                 spec.withServices(spec.services().withServers(Colocation.servers(machines))))) {
       ZooKeeperEnsemble ensemble = cluster.zooKeeper().orElseThrow();
       CrashTrial.Result result =
-          new CrashTrial(new Machines(cluster, true), cell, loadSpec, variant, 1, 0)
+          new CrashTrial(
+                  new Machines(cluster, true), cell, loadSpec, variant, 1, StallTiming.EACH_KILL)
               .run(directory.resolve("history"));
       CrashFinding found = result.finding();
 

@@ -31,11 +31,12 @@ class CrashTrialTest {
 
   private CrashFinding crash(int replicas, String replication, CrashVariant variant)
       throws Exception {
-    return crash(replicas, replication, variant, "100ms");
+    return crash(replicas, replication, variant, "100ms", StallTiming.EACH_KILL);
   }
 
   private CrashFinding crash(
-      int replicas, String replication, CrashVariant variant, String detection) throws Exception {
+      int replicas, String replication, CrashVariant variant, String detection, StallTiming stalls)
+      throws Exception {
     Cell cell =
         new Cell(
             "memory",
@@ -48,7 +49,7 @@ class CrashTrialTest {
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
       CrashTrial.Result result =
-          new CrashTrial(new Machines(cluster, false), cell, LOAD_SPEC, variant, 3, 0)
+          new CrashTrial(new Machines(cluster, false), cell, LOAD_SPEC, variant, 3, stalls)
               .run(directory.resolve("history"));
       return result.finding();
     }
@@ -82,12 +83,25 @@ class CrashTrialTest {
 
   @Test
   void shouldWatchTheHealthyClusterForTwiceTheDetectionTime() throws Exception {
-    CrashFinding finding = crash(2, "in-sync", CrashVariant.IN_TURN_LEADER_FIRST, "1200ms");
+    CrashFinding finding =
+        crash(2, "in-sync", CrashVariant.IN_TURN_LEADER_FIRST, "1200ms", StallTiming.EACH_KILL);
 
     // The follower is killed first, right after the healthy period. A slow machine can only delay
     // that kill, so asserting a lower bound is safe.
     assertThat(Objects.requireNonNull(finding.follower()).atMs()).isGreaterThanOrEqualTo(2_400);
     assertThat(finding.healthyGapNs()).isPositive();
+  }
+
+  @Test
+  void shouldCountWithoutStoringAnyTime() throws Exception {
+    CrashFinding finding =
+        crash(3, "in-sync", CrashVariant.IN_TURN_LEADER_FIRST, "100ms", StallTiming.NONE);
+
+    assertThat(finding.writesResume()).isEqualTo(2);
+    assertThat(finding.audit().clean()).isTrue();
+    assertThat(finding.kills()).hasSize(3).allMatch(kill -> kill.outageNs() == null);
+    assertThat(finding.follower()).isNull();
+    assertThat(finding.healthyGapNs()).isNull();
   }
 
   @Test
