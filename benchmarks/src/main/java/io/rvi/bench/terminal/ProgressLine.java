@@ -18,6 +18,9 @@ final class ProgressLine {
    */
   private static final double AT_PLANNED_PACE = 0.8;
 
+  /** Whole minutes would misstate a shorter time by more than a fifth. */
+  private static final double IN_SECONDS_BELOW_S = 150;
+
   private static final int BAR_WIDTH = 10;
 
   /**
@@ -112,13 +115,17 @@ final class ProgressLine {
     if (step < 0 || step >= plannedS.size()) {
       return "";
     }
-    double position = positionS(nowNs);
-    if (position <= firstPositionS || shareOfPlannedTime(nowNs) > 1) {
+    double share = shareOfPlannedTime(nowNs);
+    // Unlike the bar, the estimate does not slow down towards the end of a step.
+    double position = plannedBefore(step) + plannedS.get(step) * (hasStepEnded ? 1 : share);
+    if (position <= firstPositionS || share > 1) {
       return "";
     }
     double pace = (nowNs - firstStepNs) / 1e9 / (position - firstPositionS);
     double leftS = pace * (plannedBefore(plannedS.size()) - position);
-    return ", about " + Math.max(1, Math.round(leftS / 60)) + " min left";
+    return leftS < IN_SECONDS_BELOW_S
+        ? ", about " + 5 * Math.max(1, Math.round(leftS / 5)) + " s left"
+        : ", about " + Math.round(leftS / 60) + " min left";
   }
 
   /** Returns the progress so far, in seconds of planned time. */

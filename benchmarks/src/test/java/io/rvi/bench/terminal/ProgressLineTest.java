@@ -74,6 +74,16 @@ final class ProgressLineTest {
   }
 
   @Test
+  void shouldCountDownToTheEndThatAStepHasAnnounced() {
+    expect(100, 30);
+    line.began(0, "latency", at(0));
+    expect(400, 30);
+
+    assertThat(line.timeLeft(at(190))).isEqualTo(", about 4 min left");
+    assertThat(line.timeLeft(at(390))).isEqualTo(", about 40 s left");
+  }
+
+  @Test
   void shouldCountTheKeptStepsOfAResumedRunButNotInItsPace() {
     expect(600, 60, 540);
     line.began(1, "isr", at(0));
