@@ -31,13 +31,13 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Passes four paths to a fork: the list of SSH hosts, the bundle, the class data sharing archive,
- * and the file for reporting lost records. The paths cannot be JMH parameters, because they differ
- * between runs of the same command, and tools use the parameters to identify a series of results.
- * The paths, and the keys that no benchmark declares, such as {@code fsyncDelay}, are passed as the
- * options of this profiler instead. JMH sends profiler options to forks but leaves them out of its
- * results. The {@link StandIns} follow them there, because a bundle finds a combination's files by
- * its stored parameters.
+ * Passes five paths to a fork: the list of SSH hosts, the bundle, the class data sharing archive,
+ * and the files for lost records and for news. The paths cannot be JMH parameters, because they
+ * differ between runs of the same command, and tools use the parameters to identify a series of
+ * results. The paths, and the keys that no benchmark declares, such as {@code fsyncDelay}, are
+ * passed as the options of this profiler instead. JMH sends profiler options to forks but leaves
+ * them out of its results. The {@link StandIns} follow them there, because a bundle finds a
+ * combination's files by its stored parameters.
  */
 public final class ForkFiles implements InternalProfiler {
   private static final String SEPARATOR = "\n";
@@ -60,31 +60,41 @@ public final class ForkFiles implements InternalProfiler {
    *
    * @param raw the bundle's directory for raw files
    * @param losses the file in which {@link #noteLoss} reports lost records
+   * @param news the file to which {@link #tell} appends
    * @param keys the values of a run's keys that apply to every fork
    */
   public record Places(
-      String hosts, String raw, String classes, String losses, Map<String, String> keys)
+      String hosts,
+      String raw,
+      String classes,
+      String losses,
+      String news,
+      Map<String, String> keys)
       implements Serializable {
-    public static final Places NONE = new Places("", "", "", "", Map.of());
+    public static final Places NONE = new Places("", "", "", "", "", Map.of());
 
     public Places withHosts(String file) {
-      return new Places(file, raw, classes, losses, keys);
+      return new Places(file, raw, classes, losses, news, keys);
     }
 
     public Places withRaw(Path directory) {
-      return new Places(hosts, directory.toString(), classes, losses, keys);
+      return new Places(hosts, directory.toString(), classes, losses, news, keys);
     }
 
     public Places withClasses(Path archive) {
-      return new Places(hosts, raw, archive.toString(), losses, keys);
+      return new Places(hosts, raw, archive.toString(), losses, news, keys);
     }
 
     public Places withLosses(Path file) {
-      return new Places(hosts, raw, classes, file.toString(), keys);
+      return new Places(hosts, raw, classes, file.toString(), news, keys);
+    }
+
+    public Places withNews(Path file) {
+      return new Places(hosts, raw, classes, losses, file.toString(), keys);
     }
 
     public Places withKeys(Map<String, String> values) {
-      return new Places(hosts, raw, classes, losses, values);
+      return new Places(hosts, raw, classes, losses, news, values);
     }
 
     public String value(Setting<String> key) {
@@ -95,17 +105,17 @@ public final class ForkFiles implements InternalProfiler {
     public String text() {
       ObjectNode values = Json.object();
       keys.forEach(values::put);
-      return String.join(SEPARATOR, hosts, raw, classes, losses, values.toString());
+      return String.join(SEPARATOR, hosts, raw, classes, losses, news, values.toString());
     }
 
     /** Decodes an option string that begins with a {@link #text}. */
     public static Places parse(String text) {
       String[] parts = text.split(SEPARATOR, -1);
       Map<String, String> keys = new TreeMap<>();
-      Json.parse(parts[4])
+      Json.parse(parts[5])
           .properties()
           .forEach(one -> keys.put(one.getKey(), one.getValue().asString()));
-      return new Places(parts[0], parts[1], parts[2], parts[3], keys);
+      return new Places(parts[0], parts[1], parts[2], parts[3], parts[4], keys);
     }
   }
 
@@ -114,9 +124,9 @@ public final class ForkFiles implements InternalProfiler {
    * {@link Places#text}.
    */
   public ForkFiles(String options) {
-    String[] paths = options.split(SEPARATOR, 6);
+    String[] paths = options.split(SEPARATOR, 7);
     places = Places.parse(options);
-    standIns = paths.length > 5 ? RunFiles.read(paths[5], StandIns.class) : new StandIns(Map.of());
+    standIns = paths.length > 6 ? RunFiles.read(paths[6], StandIns.class) : new StandIns(Map.of());
   }
 
   /** Adds the stored parameters to this profiler's options, and returns any other unchanged. */
@@ -189,6 +199,23 @@ public final class ForkFiles implements InternalProfiler {
       LostRecordsException lost = new LostRecordsException(cell + " lost acknowledged records");
       lost.addSuppressed(e);
       throw lost;
+    }
+  }
+
+  /** Passes news to the parent command now. An announcement also becomes a line of JMH's log. */
+  static synchronized void tell(ForkNews news) {
+    if (news instanceof ForkNews.Announcement announcement) {
+      System.out.printf("%n# %s%n", announcement.text());
+    }
+    String file = current.news();
+    if (file.isEmpty()) {
+      return;
+    }
+    try {
+      Files.writeString(Path.of(file), news.line() + "\n", StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      // News changes no result, so the measurement goes on.
+      System.out.printf("%n# could not reach the command: %s%n", e.getMessage());
     }
   }
 

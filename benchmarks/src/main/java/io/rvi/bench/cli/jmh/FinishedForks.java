@@ -7,7 +7,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.results.BenchmarkResult;
@@ -26,7 +28,8 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   private final Thread runner = Thread.currentThread();
   private final PrintStream stream;
   private final OutputFormat format;
-  private final JmhProgress progress;
+  private final JmhOptions options;
+  private final Optional<JmhProgress> progress;
   private final SharedResults shared;
 
   /** Not sorted, because JMH's order cannot tell the parameters of separate runs apart. */
@@ -37,7 +40,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   /** The number of forks that the running benchmark has started, including warm-up forks. */
   private int begun;
 
-  private volatile boolean isStopped;
+  private final AtomicBoolean isStopped;
   private volatile boolean joinsRuns;
 
   /**
@@ -45,7 +48,17 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
    * this constructor from the thread that will run JMH.
    */
   FinishedForks(JmhOptions options, PrintStream log, JmhProgress progress) {
+    this(options, log, Optional.of(progress), new AtomicBoolean());
+  }
+
+  private FinishedForks(
+      JmhOptions options,
+      PrintStream log,
+      Optional<JmhProgress> progress,
+      AtomicBoolean isStopped) {
+    this.options = options;
     this.progress = progress;
+    this.isStopped = isStopped;
     stream = log;
     shared = SharedResults.of(options);
     format =
@@ -58,12 +71,37 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
    * and JMH starts no more forks.
    */
   synchronized List<RunResult> stop() {
-    isStopped = true;
-    progress.close();
+    isStopped.set(true);
+    progress.ifPresent(JmhProgress::close);
     format.flush();
     return finished.entrySet().stream()
         .map(one -> new RunResult(one.getKey(), List.copyOf(one.getValue())))
         .toList();
+  }
+
+  /**
+   * Returns the output of a run that overlaps others. It has a log of its own, and stops with this
+   * one. Call this method from the thread of that run.
+   */
+  OutputFormat apart(PrintStream log) {
+    FinishedForks own = new FinishedForks(options, log, Optional.empty(), isStopped);
+    own.joinRuns(true);
+    return own;
+  }
+
+  /** Records a fork that has finished. */
+  synchronized void add(RunResult fork) {
+    if (!isStopped.get()) {
+      finished
+          .computeIfAbsent(fork.getParams(), key -> new ArrayList<>())
+          .addAll(fork.getBenchmarkResults());
+      progress.ifPresent(shown -> shown.forkEnded(fork));
+    }
+  }
+
+  /** Whether the command was interrupted, or has failed. */
+  boolean isStopped() {
+    return isStopped.get();
   }
 
   /** While this is on, the end of a run neither prints JMH's table nor closes the log. */
@@ -85,7 +123,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
         && benchmark.getMeasurement().getCount() > 0
         && (kind.getType() == IterationType.WARMUP || benchmark.getWarmup().getCount() == 0)) {
       begun++;
-      progress.forkBegan(benchmark);
+      progress.ifPresent(shown -> shown.forkBegan(benchmark));
       iterations.clear();
     }
     format.iteration(benchmark, kind, number);
@@ -98,7 +136,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   @Override
   public synchronized void iterationResult(
       BenchmarkParams benchmark, IterationParams kind, int number, IterationResult result) {
-    if (isStopped) {
+    if (isStopped.get()) {
       return;
     }
     format.iterationResult(benchmark, kind, number, result);
@@ -107,8 +145,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
       iterations.add(result);
       if (number == kind.getCount()) {
         BenchmarkResult fork = new BenchmarkResult(benchmark, List.copyOf(iterations));
-        finished.computeIfAbsent(benchmark, key -> new ArrayList<>()).add(fork);
-        progress.forkEnded(new RunResult(benchmark, List.of(fork)));
+        add(new RunResult(benchmark, List.of(fork)));
       }
     }
   }
@@ -119,7 +156,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
    */
   @Override
   public void println(String line) {
-    if (!isStopped) {
+    if (!isStopped.get()) {
       format.println(line);
     } else if (Thread.currentThread().equals(runner)) {
       throw new CancellationException("the command was interrupted");
@@ -175,7 +212,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
     // thread that serves that fork's connection.
     if (Thread.currentThread().equals(runner) && !joinsRuns) {
       stream.close();
-      progress.close();
+      progress.ifPresent(JmhProgress::close);
     }
   }
 }

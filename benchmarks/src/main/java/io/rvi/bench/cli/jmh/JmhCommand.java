@@ -28,7 +28,7 @@ public final class JmhCommand {
 
         BENCHMARK                   Part of a name, or a regular expression. Without
                                     one, the failures tolerated and the latency are
-                                    measured for each replica count.
+                                    measured at 1, 2, 3 and 5 replicas.
         -l, -lp                     List the benchmarks, or those and their parameters.
         -p <name>=<a,b>             Set a parameter, such as backend or replicas.
         -f <count>                  Measure on this many fresh clusters.

@@ -121,7 +121,8 @@ final class JmhOptions extends CommandLineOptions {
       all.addAll(List.of("-foe", "true"));
     }
     if (selectsNothing(given)) {
-      all.addAll(0, List.of(DefaultBenchmarks.COUNTS, DefaultBenchmarks.LATENCY));
+      // The latency comes first, so that an overloaded machine is announced early.
+      all.addAll(0, List.of(DefaultBenchmarks.LATENCY, DefaultBenchmarks.COUNTS));
     }
     all.addAll(arguments);
     return all.toArray(String[]::new);
@@ -386,6 +387,16 @@ final class JmhOptions extends CommandLineOptions {
   /** Makes forks report any loss of acknowledged records by appending to the given file. */
   void noteLossesIn(Path file) {
     places = places.withLosses(file);
+  }
+
+  /** Makes forks append their news to the given file. */
+  void tellNewsIn(Path file) {
+    places = places.withNews(file);
+  }
+
+  /** The class data sharing archive of the forks' servers, if there is one. */
+  java.util.Optional<String> classArchive() {
+    return java.util.Optional.of(places.classes()).filter(path -> !path.isEmpty());
   }
 
   /** Makes JMH stop at the first error, even if the user gave {@code -foe false}. */

@@ -135,7 +135,7 @@ final class JmhPreview {
   private static String describe(Agenda.Item<Combination> item) {
     return Figures.count(item.count(), "fork", "forks")
         + (" of " + item.trial().name() + ": ")
-        + item.trial().cells().stream().map(Cell::name).collect(Collectors.joining(", "));
+        + item.trial().measuredCells().stream().map(Cell::name).collect(Collectors.joining(", "));
   }
 
   private void checkForks() {

@@ -1,15 +1,17 @@
 package io.rvi.bench.cli.jmh;
 
+import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.experiment.jmh.ForkFigures;
 import io.rvi.bench.experiment.jmh.JmhResults;
+import io.rvi.bench.jmh.ForkNews;
 import io.rvi.bench.jmh.StandIns;
-import io.rvi.bench.run.Agenda;
 import io.rvi.bench.terminal.RunProgress;
 import io.rvi.bench.terminal.Terminal;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -22,52 +24,82 @@ final class JmhProgress implements AutoCloseable {
   private final List<Combination> combinations;
   private final boolean replacesLog;
   private final StandIns standIns;
-
-  /** One entry for each fork. Those in [0, begun) are in the order in which JMH started them. */
-  private final List<Agenda.Item<Combination>> forks;
-
-  private int begun;
+  private final ForkSchedule schedule;
+  private final NewsWatch news;
 
   /** Starts showing progress. If it replaces JMH's log, it also prints a line for each fork. */
-  JmhProgress(Terminal terminal, PlannedCommand planned, boolean replacesLog) {
+  JmhProgress(Terminal terminal, PlannedCommand planned, boolean replacesLog) throws IOException {
     this.replacesLog = replacesLog;
     combinations = planned.combinations();
     standIns = SharedResults.of(planned.options()).standIns();
-    forks = new ArrayList<>(planned.agenda().executions());
+    schedule = new ForkSchedule(planned.agenda().executions(), planned.overlapping());
     progress = replacesLog ? new RunProgress(terminal) : RunProgress.besideLog(terminal);
     if (planned.options().isSilent()) {
       progress.silence();
+    }
+    news = new NewsWatch(this::hear);
+  }
+
+  /** The file to which forks append their news. */
+  Path newsFile() {
+    return news.file();
+  }
+
+  private void hear(ForkNews heard) {
+    if (heard instanceof ForkNews.TimeLeft left) {
+      schedule.endsAt(System.nanoTime() + left.time().toNanos());
+      progress.expect(schedule.times());
+    } else if (heard instanceof ForkNews.Announcement announcement && replacesLog) {
+      progress.say(announcement.text());
     }
   }
 
   /** Records the start of a fork, which ends the one before it. */
   void forkBegan(BenchmarkParams fork) {
-    for (int i = begun; i < forks.size(); i++) {
-      Combination one = forks.get(i).trial();
-      if (one.benchmark().equals(fork.getBenchmark())
-          && one.params().entrySet().stream()
-              .allMatch(param -> param.getValue().equals(fork.getParam(param.getKey())))) {
-        Collections.swap(forks, begun++, i);
-        show(name(one));
-        return;
-      }
-    }
+    schedule
+        .begin(one -> matches(one, fork), System.nanoTime())
+        .ifPresent(
+            one -> {
+              if (replacesLog) {
+                progress.say(
+                    "Fork " + schedule.begun() + " of " + schedule.forks() + ": " + name(one));
+              }
+              show(name(one), "running a fork");
+            });
   }
 
-  /** Prints a fork's main figures, unless JMH's log shows them. */
+  private static boolean matches(Combination one, BenchmarkParams fork) {
+    return one.benchmark().equals(fork.getBenchmark())
+        && one.params().entrySet().stream()
+            .allMatch(param -> param.getValue().equals(fork.getParam(param.getKey())));
+  }
+
+  /** Records the start of the overlapping trials, which are one step. */
+  void countsBegan(int trials) {
+    schedule.beginOverlapping(System.nanoTime());
+    progress.say("Counting the failures survived, in " + Figures.count(trials, "trial", "trials"));
+    show(DefaultBenchmarks.COUNTS, "counting failures");
+  }
+
+  /** Prints a fork's main figures. Beside JMH's log it prints only counts, which the log buries. */
   void forkEnded(RunResult fork) {
-    if (replacesLog) {
+    news.read();
+    String benchmark = Combination.name(fork.getParams().getBenchmark());
+    if (replacesLog || benchmark.equals(DefaultBenchmarks.COUNTS)) {
       JmhResults own = new JmhResults(combinations, Json.parse(JmhSession.json(List.of(fork))));
-      ForkFigures.lines(own).forEach(line -> progress.say("  " + line));
+      ForkFigures.lines(own).forEach(this::say);
     }
   }
 
-  private void show(String name) {
-    if (replacesLog) {
-      progress.say("Fork " + begun + " of " + forks.size() + ": " + name);
-    }
-    progress.expect(forks.stream().map(Agenda.Item::weight).toList());
-    progress.began(name, "running a fork", begun, forks.size());
+  /** Prints a line about the current step. */
+  void say(String line) {
+    progress.say("  " + line);
+  }
+
+  private void show(String name, String phase) {
+    List<Duration> times = schedule.times();
+    progress.expect(times);
+    progress.began(name, phase, schedule.begun(), times.size());
   }
 
   /** Names a combination by its benchmark, and by the parameters that the command varies. */
@@ -92,6 +124,7 @@ final class JmhProgress implements AutoCloseable {
 
   @Override
   public void close() {
+    news.close();
     progress.close();
   }
 }

@@ -143,12 +143,13 @@ final class JmhSession {
     options.noteLossesIn(losses);
     boolean hidesLog = bundle != null && terminal.isInteractive() && !options.needsOwnOutput();
     PrintStream log = openLog(hidesLog);
-    try (FinishedForks forks =
-            new FinishedForks(options, log, new JmhProgress(terminal, planned, hidesLog));
+    JmhProgress progress = new JmhProgress(terminal, planned, hidesLog);
+    options.tellNewsIn(progress.newsFile());
+    try (FinishedForks forks = new FinishedForks(options, log, progress);
         JmhInterruption interruption = new JmhInterruption(() -> interrupted(forks, losses))) {
       Collection<RunResult> results;
       try {
-        results = hidesLog ? measureInto(log, forks) : measure(forks);
+        results = hidesLog ? measureInto(log, forks, progress) : measure(forks, progress);
       } catch (RunnerException | StartException | InterruptedException | RuntimeException e) {
         if (!interruption.claim()) {
           return ExitCode.INTERRUPTED;
@@ -188,21 +189,22 @@ final class JmhSession {
    * Runs JMH with all its output sent to {@code log}. This process's standard streams are
    * redirected too, because JMH copies the output of forks to those streams instead of to its log.
    */
-  private Collection<RunResult> measureInto(PrintStream log, FinishedForks forks)
+  private Collection<RunResult> measureInto(
+      PrintStream log, FinishedForks forks, JmhProgress progress)
       throws RunnerException, StartException, InterruptedException {
     PrintStream ownOut = System.out;
     PrintStream ownErr = System.err;
     System.setOut(log);
     System.setErr(log);
     try {
-      return measure(forks);
+      return measure(forks, progress);
     } finally {
       System.setOut(ownOut);
       System.setErr(ownErr);
     }
   }
 
-  private Collection<RunResult> measure(FinishedForks forks)
+  private Collection<RunResult> measure(FinishedForks forks, JmhProgress progress)
       throws RunnerException, StartException, InterruptedException {
     try (Lab lab =
         planned.agenda().sharesClasses() ? Lab.open(planned.work(), Testbed.LOCAL) : null) {
@@ -210,7 +212,7 @@ final class JmhSession {
         shareClasses(lab);
       }
       return planned.runsSeparately()
-          ? SeparateRuns.run(options, planned.combinations(), forks)
+          ? SeparateRuns.run(planned, forks, progress)
           : new Runner(new RunnerOptions(options, shared), forks).run();
     } catch (IndexOutOfBoundsException e) {
       if (options.forks() || options.shouldFailOnError().get()) {

@@ -80,7 +80,12 @@ final class JmhSettings {
             FsyncDelay.delays(options.fsyncDelay()) ? options.fsyncDelay() : "",
             planned.measuresColdJvms());
     for (Combination one : combinations) {
-      one.params().forEach((name, value) -> values.merge(name, List.of(value), JmhSettings::union));
+      Map<String, String> params = new TreeMap<>(one.params());
+      if (DefaultBenchmarks.isCount(options, one)) {
+        // Readers take the recorded rate for that of the latencies.
+        params.remove(DefaultBenchmarks.RATE);
+      }
+      params.forEach((name, value) -> values.merge(name, List.of(value), JmhSettings::union));
     }
     values.keySet().removeAll(Combination.LOCATIONS);
     List<ConfigException> refusals = new ArrayList<>();

@@ -54,9 +54,15 @@ record PlannedCommand(
             .forEach(
                 cell -> BenchmarkSkips.of(one.name(), one.params(), cell).ifPresent(skips::add));
       }
-      for (Combination one : Combinations.of(options, entry)) {
+      List<Combination> possible = Combinations.of(options, entry);
+      long overlapping =
+          possible.stream().filter(one -> OverlappingCounts.admits(options, one)).count();
+      for (Combination one : possible) {
         CombinationPlanner planner = new CombinationPlanner(options, entry, one);
-        items.add(planner.plan());
+        items.add(
+            OverlappingCounts.admits(options, one)
+                ? OverlappingCounts.share(planner.plan(), overlapping)
+                : planner.plan());
         planner.coldWarmUp().ifPresent(cold::add);
       }
     }
@@ -80,7 +86,7 @@ record PlannedCommand(
     if (!one.isPaired() && !one.name().equals(FailuresTolerated.class.getSimpleName())) {
       return 0;
     }
-    return one.cells().stream()
+    return one.measuredCells().stream()
         .filter(cell -> cell.topology() == Topology.PROCESSES && !cell.has(Cell.Trait.EXTERNAL))
         .mapToInt(cell -> one.forks() * cell.replicas())
         .sum();
@@ -88,6 +94,11 @@ record PlannedCommand(
 
   List<Combination> combinations() {
     return agenda.items().stream().map(Agenda.Item::trial).toList();
+  }
+
+  /** The combinations that run several at a time, after all others. */
+  List<Combination> overlapping() {
+    return combinations().stream().filter(one -> OverlappingCounts.admits(options, one)).toList();
   }
 
   List<Cell> cells() {

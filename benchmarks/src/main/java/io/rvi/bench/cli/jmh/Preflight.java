@@ -78,6 +78,7 @@ final class Preflight {
     preflight.normalize();
     preflight.checkFlushLists();
     preflight.problems.throwIfAny();
+    preflight.chooseReplicas();
     preflight.chooseDeployments();
     preflight.pairFlushClasses();
     preflight.problems.throwIfAny();
@@ -171,6 +172,14 @@ final class Preflight {
                 warnings,
                 options::warnInTable)
             ::normalize);
+  }
+
+  private void chooseReplicas() {
+    if (options.isDefault() && !options.getParameter("replicas").hasValue()) {
+      options.narrow(
+          "replicas",
+          DefaultBenchmarks.replicas(values("backend"), values(SettingsParameter.NAME)));
+    }
   }
 
   /** Joins the chosen designs into one value, because each fork measures all of them. */

@@ -20,21 +20,38 @@ final class SeparateRuns {
   private SeparateRuns() {}
 
   static Collection<RunResult> run(
-      JmhOptions options, List<Combination> combinations, FinishedForks forks)
-      throws RunnerException {
+      PlannedCommand planned, FinishedForks forks, JmhProgress progress)
+      throws RunnerException, InterruptedException {
+    JmhOptions options = planned.options();
+    List<Combination> alone = new ArrayList<>(planned.combinations());
+    alone.removeAll(planned.overlapping());
     List<RunResult> results = new ArrayList<>();
     forks.joinRuns(true);
     try {
-      for (Combination one : combinations) {
-        results.addAll(
-            new Runner(new RunnerOptions(narrowed(options, one), SharedResults.of(options)), forks)
-                .run());
+      results.addAll(inTurn(options, alone, forks));
+      if (!planned.overlapping().isEmpty()) {
+        OverlappingCounts.Outcome counts =
+            new OverlappingCounts(options, forks, progress).run(planned.overlapping());
+        results.addAll(counts.results());
+        results.addAll(inTurn(options, counts.doubtful(), forks));
       }
     } finally {
       forks.joinRuns(false);
     }
     forks.endRun(results);
     forks.close();
+    return results;
+  }
+
+  private static List<RunResult> inTurn(
+      JmhOptions options, List<Combination> combinations, FinishedForks forks)
+      throws RunnerException {
+    List<RunResult> results = new ArrayList<>();
+    for (Combination one : combinations) {
+      results.addAll(
+          new Runner(new RunnerOptions(narrowed(options, one), SharedResults.of(options)), forks)
+              .run());
+    }
     return results;
   }
 

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.experiment.jmh.Combination;
+import io.rvi.bench.figure.Severity;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.run.RunInputs;
+import io.rvi.bench.verify.RunVerdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,10 +32,10 @@ final class DefaultBenchmarksTest {
       delimiter = '|',
       textBlock =
           """
-          ''                                      | isr-n3-group raft-n3-group isr-n3-none
+          replicas: 3                             | isr-n3-group raft-n3-group isr-n3-none
           replicas: [3, 5];flush: group           | isr-n3-group raft-n3-group isr-n5-group raft-n5-group
-          flush: [none, group]                    | isr-n3-group raft-n3-group isr-n3-none raft-n3-none
-          deployments: [raft/group, isr/none]     | raft-n3-group isr-n3-none
+          replicas: 3;flush: [none, group]        | isr-n3-group raft-n3-group isr-n3-none raft-n3-none
+          replicas: 3;deployments: [raft/group, isr/none] | raft-n3-group isr-n3-none
           replicas: [1, 3];min.insync.replicas: 2 | raft-n1-group raft-n3-group isr-n3-m2-group isr-n3-m2-none
           """)
   void shouldCountTheFailuresOfExactlyTheDesignsThatItTimes(String yaml, String designs)
@@ -51,8 +53,99 @@ final class DefaultBenchmarksTest {
     assertThat(all)
         .filteredOn(one -> !one.isPaired())
         .allMatch(one -> one.forks() == 1)
-        .map(one -> one.cells().get(0).name())
+        .flatMap(Combination::cells)
+        .map(Cell::name)
         .containsExactlyInAnyOrderElementsOf(names);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ratePerSecond: 1000          | -f 2                        | isr-n3-none raft-n3-group
+          flush: group                 | -p ratePerSecond=100,200    | isr-n3-group raft-n3-group
+          flush: [each, group, none]   | -f 2                        | isr-n3-none raft-n3-none
+          min.insync.replicas: [1, 2]  | -f 2                        | isr-n3-none isr-n3-m2-none raft-n3-group
+          """)
+  void shouldMeasureEachCountOnceUnderALightLoadAfterTheLatencies(
+      String yaml, String line, String trials) throws Exception {
+    PlannedCommand planned = plan("replicas: 3;" + yaml, line);
+
+    assertThat(planned.combinations().get(0).isPaired()).isTrue();
+    assertThat(planned.overlapping())
+        .allMatch(one -> one.number("ratePerSecond") == 20)
+        .flatMap(Combination::measuredCells)
+        .map(cell -> cell.name().replace("-1024", ""))
+        .containsExactlyInAnyOrder(trials.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-f 0", "-prof gc", "FailuresTolerated -f 1"})
+  void shouldOverlapNoTrialThatIsTimedProfiledOrUnforked(String line) throws Exception {
+    assertThat(plan("replicas: 3", line).overlapping()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                     | -f 2                                | 1+2+3+5
+          replicas: [3, 7]       | -f 2                                | 3+7
+          ''                     | -p replicas=4                       | 4
+          ''                     | -p replicaCounts=2+3                | 2+3
+          min.insync.replicas: 2 | -f 2                                | 2+3+5
+          ''                     | -p settings=min.insync.replicas=3   | 3+5
+          ''                     | LatencyByReplicas                   | 3
+          """)
+  void shouldCompareTheUsualReplicaCountsThatFitUnlessOthersAreGiven(
+      String yaml, String line, String counts) throws Exception {
+    assertThat(plan(yaml, line).combinations())
+        .filteredOn(Combination::isPaired)
+        .singleElement()
+        .satisfies(one -> assertThat(one.params()).containsEntry("replicaCounts", counts));
+    assertThat(warnings).noneMatch(one -> one.contains("skips"));
+  }
+
+  @Test
+  void shouldRecordTheRateOfTheLatencies() throws Exception {
+    RunInputs stored = new JmhSettings(plan("ratePerSecond: 300", "-f 2"), null).stored();
+
+    assertThat(stored.config().assignments())
+        .filteredOn(one -> one.key().equals("jmh.ratePerSecond"))
+        .singleElement()
+        .satisfies(one -> assertThat(one.text()).isEqualTo("300"));
+  }
+
+  @Test
+  void shouldStartOnlyTheTrialsThatHaveRoom() throws Exception {
+    List<Combination> trials = plan("backend: raft;replicas: [5, 3, 1]", "-f 2").overlapping();
+    List<Combination> running = trials.subList(0, 1);
+    List<Combination> waiting = trials.subList(1, 3);
+
+    assertThat(OverlappingCounts.next(waiting, running, 12)).contains(trials.get(1));
+    assertThat(OverlappingCounts.next(waiting, running, 11)).contains(trials.get(2));
+    assertThat(OverlappingCounts.next(waiting, running, 9)).isEmpty();
+    assertThat(OverlappingCounts.next(trials, List.of(), 1)).contains(trials.get(0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DEGRADED, DEGRADED, false",
+    "CONTRADICTED, CONTRADICTED, false",
+    "INVALID, INVALID, false",
+    "CONTRADICTED, UNSAFE, true"
+  })
+  void shouldRepeatAnUnexpectedTrialAloneUnlessItLostRecords(
+      Severity first, Severity second, boolean stands) {
+    RunVerdict verdict = new RunVerdict();
+    assertThat(OverlappingCounts.stands(verdict)).isTrue();
+
+    verdict.add(first, "one problem");
+    verdict.add(second, "another");
+
+    assertThat(OverlappingCounts.stands(verdict)).isEqualTo(stands);
   }
 
   @ParameterizedTest

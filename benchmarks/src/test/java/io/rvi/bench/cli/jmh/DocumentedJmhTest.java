@@ -11,9 +11,11 @@ import io.rvi.bench.experiment.jmh.JmhPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,16 +63,19 @@ final class DocumentedJmhTest {
     Map<String, String> files = new JmhSettings(planned, null).stored().files();
 
     Bundle bundle = question.bundle();
-    assertThat(measurements(files.get(JmhPlan.FILE)))
-        .isEqualTo(measurements(bundle.read("config/" + JmhPlan.FILE)));
+    assertThat(measurements(files.get(JmhPlan.FILE), options))
+        .isEqualTo(measurements(bundle.read("config/" + JmhPlan.FILE), options));
     assertThat(files.getOrDefault(RunFiles.COMMAND, "").strip().split(" ", -1))
         .containsSubsequence(bundle.read("config/" + RunFiles.COMMAND).strip().split(" ", -1));
   }
 
   /** Returns a plan without how its cells were chosen, which follows the release's defaults. */
-  private static JsonNode measurements(@Nullable String json) {
+  private static JsonNode measurements(@Nullable String json, JmhOptions options) {
     ObjectNode plan = Question.parsePlan(Objects.requireNonNull(json));
-    plan.remove("changedParameters");
+    plan.remove(List.of("version", "changedParameters"));
+    if (options.isDefault()) {
+      mergeCounts(plan);
+    }
     plan.findValues("params").forEach(one -> ((ObjectNode) one).remove(Combination.DEPLOYMENTS));
     // The published bundle predates these parameters, and ran with their defaults.
     Map<String, String> added =
@@ -84,5 +89,19 @@ final class DocumentedJmhTest {
           });
     }
     return plan;
+  }
+
+  /**
+   * The published bundle had a trial for each flush class, so only the counted cells must agree.
+   */
+  private static void mergeCounts(ObjectNode plan) {
+    List<JsonNode> all = plan.path("combinations").valueStream().toList();
+    Predicate<JsonNode> isPaired = one -> one.path("params").has(Combination.BACKENDS);
+    plan.putArray("combinations").addAll(all.stream().filter(isPaired).toList());
+    all.stream()
+        .filter(isPaired.negate())
+        .flatMap(one -> one.path("cells").valueStream())
+        .sorted(Comparator.comparing(JsonNode::toString))
+        .forEach(plan.putArray("counted")::add);
   }
 }

@@ -282,7 +282,7 @@ final class JmhOptionsTest {
   @Test
   void shouldSelectLatencyByReplicasUnlessABenchmarkIsNamedOrListed() throws Exception {
     assertThat(new JmhOptions(List.of("-f", "3")).getIncludes())
-        .containsExactly("FailuresTolerated", "LatencyByReplicas");
+        .containsExactly("LatencyByReplicas", "FailuresTolerated");
     assertThat(new JmhOptions(List.of("Read")).getIncludes()).containsExactly("Read");
     assertThat(new JmhOptions(List.of("-lp")).getIncludes()).isEmpty();
   }

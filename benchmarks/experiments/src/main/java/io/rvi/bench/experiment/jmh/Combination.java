@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -17,7 +18,8 @@ import tools.jackson.databind.JsonNode;
  * @param benchmark JMH's name: package, class and method
  * @param params the parameter values, which include a {@link #LOCATIONS location} only if the
  *     command varies it
- * @param cells the measured cells; there is exactly one unless {@link #isPaired} is true
+ * @param cells the cells that get a result. Unless {@link #isPaired} is true, only the first is
+ *     measured; any others differ from it in their flush class alone, and share its failure counts
  * @param forks the number of fresh clusters that each cell is measured on
  */
 public record Combination(
@@ -33,6 +35,9 @@ public record Combination(
 
   /** The parameter that selects which flush classes each backend of a paired benchmark runs. */
   public static final String DEPLOYMENTS = "deployments";
+
+  /** The parameter for the backends' other settings. */
+  public static final String SETTINGS = "settings";
 
   /** Parameters that say where files are, and not what is measured. */
   public static final Set<String> LOCATIONS = Set.of("dataDir", "rawDir", "hostsFile");
@@ -60,6 +65,25 @@ public record Combination(
   /** Whether each fork measures several cells in alternating slices. */
   public boolean isPaired() {
     return params.containsKey(BACKENDS);
+  }
+
+  /** The cells whose clusters a fork starts. */
+  public List<Cell> measuredCells() {
+    return isPaired() ? cells : cells.subList(0, 1);
+  }
+
+  /** The entries of the {@code settings} parameter. */
+  List<String> settings() {
+    return Stream.of(params.getOrDefault(SETTINGS, "").split(";", -1))
+        .filter(one -> !one.isEmpty())
+        .toList();
+  }
+
+  /** The settings other than min ISR, which has its own columns in a table. */
+  public List<String> settingsBesideColumns() {
+    return settings().stream()
+        .filter(one -> !one.replaceFirst("^[\\w-]+:", "").startsWith(Cell.MIN_IN_SYNC + "="))
+        .toList();
   }
 
   /** The fewest forks with which a bundle's times of a paired benchmark may be cited. */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a JMH command was asked to run. A bundle stores it, so that missing results can be detected.
  *
+ * @param combinations before version 5, only a paired one has several cells
  * @param conditions the options that a citation names, such as {@code -t 4}; none in version 1
  * @param changedParameters the parameters that differ from their defaults; none in version 1
  * @param fsyncDelay the simulated delay of each fsync; empty if there is no delay or the version is
@@ -25,7 +26,7 @@ public record JmhPlan(
     String fsyncDelay,
     @Nullable Boolean coldJvms) {
 
-  public static final int VERSION = 4;
+  public static final int VERSION = 5;
 
   /**
    * The file name that is used both for this record in {@code config/} and for JMH's results in

@@ -2,6 +2,7 @@ package io.rvi.bench.experiment.jmh;
 
 import io.rvi.bench.analysis.FigureIndex;
 import io.rvi.bench.analysis.Figures;
+import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.figure.FigureId;
@@ -11,6 +12,7 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Rules;
 import io.rvi.bench.render.Block;
+import io.rvi.bench.render.Sentence;
 import io.rvi.bench.report.ConditionsText;
 import io.rvi.bench.report.NodeNetwork;
 import io.rvi.bench.report.Summary;
@@ -49,8 +51,6 @@ public final class JmhResults {
    * one value.
    */
   private static final Set<String> ALWAYS_IN_IDS = Set.of("consistency", "event", "operation");
-
-  private static final String SETTINGS = "settings";
 
   /** The notes' words for the benchmarks whose names do not appear in the table's rows. */
   private static final Map<String, String> LOADS =
@@ -138,12 +138,12 @@ public final class JmhResults {
    * empty.
    */
   String variantInWords(Combination combination) {
-    return variantInWords(combination, JmhResults::settings);
+    return variantInWords(combination, Combination::settings);
   }
 
   /** Like {@link #variantInWords(Combination)}, but without min ISR, which has its own columns. */
   private String variantInTable(Combination combination) {
-    return variantInWords(combination, JmhResults::settingsBesideColumns);
+    return variantInWords(combination, Combination::settingsBesideColumns);
   }
 
   private String variantInWords(
@@ -152,7 +152,7 @@ public final class JmhResults {
         .filter(one -> isInVariant(combination, one.getKey()))
         .map(
             one ->
-                one.getKey().equals(SETTINGS)
+                one.getKey().equals(Combination.SETTINGS)
                     ? ownSettings(combination, settings)
                     : one.getKey() + "=" + one.getValue())
         .filter(words -> !words.isEmpty())
@@ -190,18 +190,6 @@ public final class JmhResults {
     return settings.stream()
         .map(one -> one.replaceFirst("^([\\w-]+):", "$1."))
         .collect(Collectors.joining("; "));
-  }
-
-  private static List<String> settings(Combination combination) {
-    return Stream.of(combination.params().getOrDefault(SETTINGS, "").split(";", -1))
-        .filter(one -> !one.isEmpty())
-        .toList();
-  }
-
-  private static List<String> settingsBesideColumns(Combination combination) {
-    return settings(combination).stream()
-        .filter(one -> !one.replaceFirst("^[\\w-]+:", "").startsWith(Cell.MIN_IN_SYNC + "="))
-        .toList();
   }
 
   /**
@@ -254,7 +242,34 @@ public final class JmhResults {
   }
 
   List<Score> scores() {
-    return entries.stream().flatMap(entry -> entry.scores().stream()).toList();
+    return entries.stream()
+        .flatMap(entry -> entry.scores().stream())
+        .flatMap(JmhResults::ownOrShared)
+        .toList();
+  }
+
+  /** A cell without a trial of its own shares the failure counts of one, and nothing else. */
+  private static Stream<Score> ownOrShared(Score score) {
+    List<Cell> measured = score.entry().combination().measuredCells();
+    if (measured.contains(score.cell())) {
+      return Stream.of(score);
+    }
+    String method =
+        score.method()
+            + " of "
+            + measured.get(0).name()
+            + ", because fsync does not change the count";
+    return Stream.of(
+            new Score(
+                score.entry(), score.cell(), score.main(), score.figure(), score.values(), method))
+        .filter(shared -> shared.main().kind() == MainFigure.Kind.TOLERANCE);
+  }
+
+  /** Judges these results alone, without the losses that forks report through a file. */
+  public RunVerdict verdict() {
+    RunVerdict verdict = new RunVerdict();
+    JmhAnalysis.judge(this, Losses.NONE, verdict);
+    return verdict;
   }
 
   /**
@@ -271,9 +286,7 @@ public final class JmhResults {
       boolean isSound,
       NodeNetwork network,
       Optional<Duration> p99Limit) {
-    RunVerdict verdict = new RunVerdict();
-    JmhAnalysis.judge(this, Losses.NONE, verdict);
-    boolean isInvalid = verdict.validity() == Validity.INVALID;
+    boolean isInvalid = verdict().validity() == Validity.INVALID;
     Map<FigureId, Set<Uncitable>> reasons = new HashMap<>();
     scores().forEach(score -> reasons.put(score.cited().id(), score.against(isInvalid, isCold)));
     Summary summary =
@@ -302,14 +315,14 @@ public final class JmhResults {
   List<Block> notes(List<String> changed, List<Score> pooled, boolean hasConditions) {
     boolean areSettingsStated =
         hasConditions
-            && planned.stream().map(JmhResults::settingsBesideColumns).distinct().count() == 1;
+            && planned.stream().map(Combination::settingsBesideColumns).distinct().count() == 1;
     boolean isOneBenchmark = planned.stream().map(Combination::name).distinct().count() == 1;
     Set<String> notes = new LinkedHashSet<>();
     for (Combination one : planned) {
       List<String> words = new ArrayList<>(List.of(ParameterWords.load(one)));
       words.addAll(ParameterWords.conditions(one, changed));
       entriesOf(one).stream().map(JmhEntry::iterations).distinct().forEach(words::add);
-      words.add(areSettingsStated ? "" : inWords(settingsBesideColumns(one)));
+      words.add(areSettingsStated ? "" : inWords(one.settingsBesideColumns()));
       words.add(
           one.cells().get(0).topology() == Topology.EMBEDDED
               ? "all nodes in one JVM (do not cite its times)"
@@ -321,6 +334,7 @@ public final class JmhResults {
               variantInTable(one));
       notes.add(subject + ": " + String.join(", ", words) + ".");
     }
+    notes.addAll(sharedCounts());
     for (JmhEntry entry : entries) {
       if (entry.isUndecided()) {
         Cell cell = entry.combination().cells().get(0);
@@ -338,5 +352,21 @@ public final class JmhResults {
       }
     }
     return notes.stream().<Block>map(Block.Paragraph::new).toList();
+  }
+
+  private List<String> sharedCounts() {
+    List<Cell> measured =
+        planned.stream()
+            .filter(one -> one.measuredCells().size() < one.cells().size())
+            .map(one -> one.cells().get(0))
+            .toList();
+    return Groups.by(measured, Cell::flush).stream()
+        .map(
+            alike ->
+                "Fsync does not change the failures survived, so those of %s were counted only %s."
+                    .formatted(
+                        Sentence.names(alike.stream().map(Cell::backend)),
+                        Figures.flush(alike.get(0).flush())))
+        .toList();
   }
 }

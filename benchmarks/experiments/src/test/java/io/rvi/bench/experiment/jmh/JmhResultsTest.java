@@ -80,6 +80,29 @@ final class JmhResultsTest {
   }
 
   @Test
+  void shouldShareOnlyTheCountsWithAnotherFlushClassAndSaySo() {
+    Cell synced = new Cell("isr", 3, Flush.GROUP, 1024, ISR.topology(), ISR.settings(), false);
+    Combination both =
+        new Combination(FAILURES.benchmark(), FAILURES.params(), List.of(ISR, synced), 1);
+
+    JmhResults results =
+        results(both, Map.of("writesResumeAfter", List.of(2.0), "lost", List.of(0.0)));
+
+    assertThat(results.scores())
+        .map(score -> score.cited().id().toString())
+        .containsExactlyInAnyOrder(
+            "jmh/isr-n3-none-1024/FailuresTolerated.writesResumeAfter",
+            "jmh/isr-n3-none-1024/FailuresTolerated.lost",
+            "jmh/isr-n3-group-1024/FailuresTolerated.writesResumeAfter");
+    assertThat(results.scores())
+        .filteredOn(score -> score.cell().equals(synced))
+        .allMatch(score -> score.method().contains("of isr-n3-none-1024"));
+    assertThat(lines(results, false))
+        .anyMatch(line -> line.equals("Crashes survived|2†|2†"))
+        .anyMatch(line -> line.endsWith("those of isr were counted only without fsync."));
+  }
+
+  @Test
   void shouldGiveNoTimeToADesignThatMissedTheRateInOneFork() {
     JmhResults results =
         results(

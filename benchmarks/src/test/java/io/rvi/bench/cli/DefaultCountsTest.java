@@ -1,0 +1,70 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.bundle.Bundle;
+import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.report.Rederivation;
+import io.rvi.bench.terminal.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the overlapping failure trials of a JMH command that names no benchmark. */
+@Tag("slow")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+final class DefaultCountsTest {
+  @TempDir private Path temp;
+
+  @Test
+  void shouldGiveEveryFlushClassTheCountOfOneTrialAndNoStall() throws IOException {
+    Typed run = jmh("-p backend=memory -p replicas=1,2 -p flush=group,none");
+
+    assertThat(run.code()).as(run.err()).isZero();
+    assertThat(run.err()).contains("in 2 trials", "memory-n2-group-1024: crashes survived 1");
+    assertThat(run.out()).contains("were counted only without fsync");
+    Bundle bundle = bundle();
+    Map<String, Double> crashes = new TreeMap<>();
+    bundle.figures().stream()
+        .filter(one -> one.id().metric().equals("FailuresTolerated.writesResumeAfter"))
+        .forEach(one -> crashes.put(one.id().cell(), one.value()));
+    assertThat(crashes)
+        .isEqualTo(
+            Map.of(
+                "memory-n1-group-1024", 0.0,
+                "memory-n1-none-1024", 0.0,
+                "memory-n2-group-1024", 1.0,
+                "memory-n2-none-1024", 1.0));
+    assertThat(bundle.read("raw/jmh.json")).doesNotContain("utage", "healthyGap");
+    assertThat(new Rederivation(bundle).verify()).isEmpty();
+  }
+
+  @Test
+  void shouldReportAContradictionOnlyFromATrialThatRanAlone() throws IOException {
+    Typed run =
+        jmh(
+            "-p backend=claims-in-sync -p replicas=2 -p flush=none"
+                + " -p settings=memory.replication=majority;failureDetection=100ms");
+
+    assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.OUTSIDE_BAND);
+    assertThat(run.err()).containsSubsequence("will be repeated alone", "crashes survived 0");
+    assertThat(new Rederivation(bundle()).verify()).isEmpty();
+  }
+
+  private Typed jmh(String options) {
+    String line =
+        "jmh -f 1 -p seconds=1 -p warmUpSeconds=0 -p resumeMaxMs=500 -p lossRecords=0"
+            + " -p topology=embedded -p dataDir=DIR/data -p rawDir=DIR/raw -p output=DIR/own ";
+    return Typed.rvi((line.replace("DIR", temp.toString()) + options).split(" ", -1));
+  }
+
+  private Bundle bundle() throws IOException {
+    return Bundle.open(new BundleShelf(temp.resolve("own")).directories().get(0));
+  }
+}
