@@ -24,10 +24,10 @@ final class DefaultCountsTest {
 
   @Test
   void shouldGiveEveryFlushClassTheCountOfOneTrialAndNoStall() throws IOException {
-    Typed run = jmh("-p backend=memory -p replicas=1,2 -p flush=group,none");
+    Typed run = jmh("-p backend=memory -p replicas=1,3 -p flush=group,none");
 
     assertThat(run.code()).as(run.err()).isZero();
-    assertThat(run.err()).contains("in 2 trials", "memory-n2-group-1024: crashes survived 1");
+    assertThat(run.err()).contains("in 2 trials", "memory-n3-group-1024: crashes survived 1");
     assertThat(run.out()).contains("were counted only without fsync");
     Bundle bundle = bundle();
     Map<String, Double> crashes = new TreeMap<>();
@@ -39,8 +39,8 @@ final class DefaultCountsTest {
             Map.of(
                 "memory-n1-group-1024", 0.0,
                 "memory-n1-none-1024", 0.0,
-                "memory-n2-group-1024", 1.0,
-                "memory-n2-none-1024", 1.0));
+                "memory-n3-group-1024", 1.0,
+                "memory-n3-none-1024", 1.0));
     assertThat(bundle.read("raw/jmh.json")).doesNotContain("utage", "healthyGap");
     assertThat(new Rederivation(bundle).verify()).isEmpty();
   }
