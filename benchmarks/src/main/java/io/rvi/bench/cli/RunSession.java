@@ -31,6 +31,7 @@ import io.rvi.bench.remote.RemoteHost;
 import io.rvi.bench.report.RunConditions;
 import io.rvi.bench.run.BundleSession;
 import io.rvi.bench.run.FleetRecord;
+import io.rvi.bench.run.LinkOverhead;
 import io.rvi.bench.run.MachineSurvey;
 import io.rvi.bench.run.PlannedRun;
 import io.rvi.bench.run.ResumeJournal;
@@ -105,8 +106,11 @@ final class RunSession {
       Plan plan =
           journal.requireSame(
               planned, planned.plan().withDifferences(parity.differences()), fleet, home());
-      JsonNode surveyed =
-          Json.parse(Bundle.open(journal.bundle()).read(RecordedEnvironment.PATH)).get("hosts");
+      JsonNode stored = Json.parse(Bundle.open(journal.bundle()).read(RecordedEnvironment.PATH));
+      if (stored.has("linkOverhead")) {
+        RunFiles.read(stored.get("linkOverhead").toString(), LinkOverhead.class).apply();
+      }
+      JsonNode surveyed = stored.get("hosts");
       hosts = surveyed == null ? null : RunFiles.read(surveyed.toString(), FleetRecord.class);
       BundleSession session =
           new BundleSession(

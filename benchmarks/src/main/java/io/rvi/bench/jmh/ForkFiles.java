@@ -7,6 +7,7 @@ import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.experiment.jmh.Losses;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.link.OwnDelay;
 import io.rvi.bench.trial.LostRecordsException;
 import io.rvi.spi.Setting;
 import io.rvi.spi.StartException;
@@ -15,6 +16,7 @@ import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,7 @@ public final class ForkFiles implements InternalProfiler {
    * @param losses the file in which {@link #noteLoss} reports lost records
    * @param news the file to which {@link #tell} appends
    * @param keys the values of a run's keys that apply to every fork
+   * @param ownDelay the command's {@link OwnDelay}
    */
   public record Places(
       String hosts,
@@ -69,32 +72,37 @@ public final class ForkFiles implements InternalProfiler {
       String classes,
       String losses,
       String news,
-      Map<String, String> keys)
+      Map<String, String> keys,
+      Duration ownDelay)
       implements Serializable {
-    public static final Places NONE = new Places("", "", "", "", "", Map.of());
+    public static final Places NONE = new Places("", "", "", "", "", Map.of(), Duration.ZERO);
 
     public Places withHosts(String file) {
-      return new Places(file, raw, classes, losses, news, keys);
+      return new Places(file, raw, classes, losses, news, keys, ownDelay);
     }
 
     public Places withRaw(Path directory) {
-      return new Places(hosts, directory.toString(), classes, losses, news, keys);
+      return new Places(hosts, directory.toString(), classes, losses, news, keys, ownDelay);
     }
 
     public Places withClasses(Path archive) {
-      return new Places(hosts, raw, archive.toString(), losses, news, keys);
+      return new Places(hosts, raw, archive.toString(), losses, news, keys, ownDelay);
     }
 
     public Places withLosses(Path file) {
-      return new Places(hosts, raw, classes, file.toString(), news, keys);
+      return new Places(hosts, raw, classes, file.toString(), news, keys, ownDelay);
     }
 
     public Places withNews(Path file) {
-      return new Places(hosts, raw, classes, losses, file.toString(), keys);
+      return new Places(hosts, raw, classes, losses, file.toString(), keys, ownDelay);
     }
 
     public Places withKeys(Map<String, String> values) {
-      return new Places(hosts, raw, classes, losses, news, values);
+      return new Places(hosts, raw, classes, losses, news, values, ownDelay);
+    }
+
+    public Places withOwnDelay(Duration eachWay) {
+      return new Places(hosts, raw, classes, losses, news, keys, eachWay);
     }
 
     public String value(Setting<String> key) {
@@ -105,7 +113,7 @@ public final class ForkFiles implements InternalProfiler {
     public String text() {
       ObjectNode values = Json.object();
       keys.forEach(values::put);
-      return String.join(SEPARATOR, hosts, raw, classes, losses, news, values.toString());
+      return String.join(SEPARATOR, hosts, raw, classes, losses, news, values.toString(), ownDelay.toString());
     }
 
     /** Decodes an option string that begins with a {@link #text}. */
@@ -115,7 +123,7 @@ public final class ForkFiles implements InternalProfiler {
       Json.parse(parts[5])
           .properties()
           .forEach(one -> keys.put(one.getKey(), one.getValue().asString()));
-      return new Places(parts[0], parts[1], parts[2], parts[3], parts[4], keys);
+      return new Places(parts[0], parts[1], parts[2], parts[3], parts[4], keys, Duration.parse(parts[6]));
     }
   }
 
@@ -124,9 +132,9 @@ public final class ForkFiles implements InternalProfiler {
    * {@link Places#text}.
    */
   public ForkFiles(String options) {
-    String[] paths = options.split(SEPARATOR, 7);
+    String[] paths = options.split(SEPARATOR, 8);
     places = Places.parse(options);
-    standIns = paths.length > 6 ? RunFiles.read(paths[6], StandIns.class) : new StandIns(Map.of());
+    standIns = paths.length > 7 ? RunFiles.read(paths[7], StandIns.class) : new StandIns(Map.of());
   }
 
   /** Adds the stored parameters to this profiler's options, and returns any other unchanged. */
@@ -241,6 +249,7 @@ public final class ForkFiles implements InternalProfiler {
                 Collectors.toMap(key -> key, key -> standIns.value(key, benchmark.getParam(key))));
     String own = Combination.directory(benchmark.getBenchmark(), params);
     publish(places.raw().isEmpty() ? places : places.withRaw(Path.of(places.raw(), own)), own);
+    OwnDelay.set(places.ownDelay());
   }
 
   private static void publish(Places places, String combination) {

@@ -156,7 +156,7 @@ final class DeploymentRunTest {
                 + trials
                 + " -P flush=group -P partitions=3 -P ratePerSecond=30"
                 + " -P failureDetection=2s -P resumeMax=30s -P linkDelay=10ms");
-    assertThat(bundle.read("report/report.html")).contains("round trip beyond the link delay");
+    assertThat(bundle.read("report/report.html")).contains("round trip of an idle link");
 
     // Assert only the lower bounds that the protocols imply, because those hold on a machine of any
     // speed.

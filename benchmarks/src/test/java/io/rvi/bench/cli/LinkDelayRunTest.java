@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.Json;
+import io.rvi.bench.bundle.RecordedEnvironment;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +33,8 @@ final class LinkDelayRunTest {
     new Shell().run(0, (Object[]) run.split(" "));
 
     Bundle bundle = Bundle.open(new BundleShelf(results).directories().get(0));
+    var environment = new RecordedEnvironment(Json.parse(bundle.read(RecordedEnvironment.PATH)));
+    assertThat(environment.compensatedLinks().orElseThrow().asked()).hasMillis(1);
     for (String cell : List.of("isr-n3-none-1024", "isr-n" + synced + "-group-1024")) {
       assertThat(BundleFigures.value(bundle, "cost", cell, "stored.measured")).isPositive();
     }

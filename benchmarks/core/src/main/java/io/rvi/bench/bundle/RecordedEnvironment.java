@@ -112,11 +112,35 @@ public record RecordedEnvironment(JsonNode stored) {
     return calibrated("fsync");
   }
 
-  /** The round trip over a delayed link minus the injected delay; empty if it was not measured. */
+  /**
+   * The round trip over a delayed link minus the one that was asked for; empty if it was not
+   * measured. It can be negative if the run has {@link #compensatedLinks}.
+   */
   public Optional<Duration> linkOverhead() {
-    return Optional.ofNullable(stored.get("linkOverhead"))
-        .map(overhead -> micros(overhead.path("medianUs").asDouble()));
+    return compensatedLinks()
+        .map(links -> links.achieved().minus(links.asked()))
+        .or(
+            () ->
+                Optional.ofNullable(stored.get("linkOverhead"))
+                    .map(overhead -> micros(overhead.path("medianUs").asDouble())));
   }
+
+  /** The round trips of links that took their own delay off; empty if the run's did not. */
+  public Optional<CompensatedLinks> compensatedLinks() {
+    return Optional.of(stored.path("linkOverhead"))
+        .filter(links -> links.path("version").asInt(1) >= 2)
+        .map(
+            links ->
+                new CompensatedLinks(
+                    micros(links.path("askedUs").asDouble()),
+                    micros(links.path("achievedUs").asDouble()),
+                    micros(links.path("shortestUs").asDouble())));
+  }
+
+  /**
+   * The round trip that was tried on an idle link, its median, and the shortest possible median.
+   */
+  public record CompensatedLinks(Duration asked, Duration achieved, Duration shortest) {}
 
   private Optional<Duration> calibrated(String part) {
     return Optional.of(stored.path("calibration"))

@@ -80,7 +80,7 @@ public final class Predictions {
             new Scenario.Delays(
                 found.loopback().quantileUs(0.5) / 1e6,
                 NO_TIME_S,
-                isDelayed ? delayedTrip(loadSpec, found) : found.loopback().delay(),
+                isDelayed ? delayedTrip(cell, loadSpec, found) : found.loopback().delay(),
                 Double.MAX_VALUE,
                 found.fsync().delay(),
                 // If appends are evenly spaced and more than a round trip apart, each one finds the
@@ -112,9 +112,10 @@ public final class Predictions {
   }
 
   /**
-   * The round trip between nodes in seconds: the calibrated one plus the delay in each direction.
+   * The round trip between nodes in seconds. On one host, the delays of both directions include the
+   * calibrated round trip. Between hosts, they come on top of it.
    */
-  private static DelayDistribution delayedTrip(LoadSpec loadSpec, Calibration found) {
+  private static DelayDistribution delayedTrip(Cell cell, LoadSpec loadSpec, Calibration found) {
     DelayDistribution loopback = found.loopback().delay();
     var oneWay = Loads.delay(loadSpec).orElseThrow();
     SplittableRandom random = new SplittableRandom(SAMPLES_SEED);
@@ -122,9 +123,11 @@ public final class Predictions {
         random
             .doubles(SAMPLES)
             .map(
-                u ->
-                    loopback.quantile(u)
-                        + (oneWay.sampleNs(random) + oneWay.sampleNs(random)) / 1e9)
+                u -> {
+                  double real = loopback.quantile(u);
+                  double asked = (oneWay.sampleNs(random) + oneWay.sampleNs(random)) / 1e9;
+                  return cell.topology().isRemote() ? real + asked : Math.max(real, asked);
+                })
             .toArray());
   }
 

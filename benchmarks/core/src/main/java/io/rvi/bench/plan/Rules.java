@@ -333,12 +333,4 @@ public record Rules(int version) {
   public boolean chargesFlushes() {
     return version >= 21;
   }
-
-  /**
-   * Whether simulated links take their proxies' own delay off the round trip. In earlier versions,
-   * it came on top.
-   */
-  public boolean compensatesLinks() {
-    return version >= 21;
-  }
 }

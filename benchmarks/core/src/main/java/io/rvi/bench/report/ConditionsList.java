@@ -28,7 +28,7 @@ final class ConditionsList {
     ConditionsList list = new ConditionsList(data.conditions().environment());
     list.addMachines(new ConditionsText(data).placement());
     list.addCalibration();
-    list.addTime("round trip beyond the link delay", list.env.linkOverhead());
+    list.addLinks();
     for (RecordedSettings.Value value : data.conditions().settings().values()) {
       // Next to a Ratis or Kafka key, a bare "default" would be read as that product's default.
       String origin = value.isSet() ? value.origin() : "rvi default";
@@ -47,6 +47,18 @@ final class ConditionsList {
 
   private void addTime(String name, Optional<Duration> time) {
     time.ifPresent(known -> add(name, ConditionsText.micros(known)));
+  }
+
+  private void addLinks() {
+    env.compensatedLinks()
+        .ifPresentOrElse(
+            links ->
+                add(
+                    "round trip of an idle link",
+                    ConditionsText.micros(links.achieved())
+                        + (" when asked for " + ConditionsText.micros(links.asked()))
+                        + (", and " + ConditionsText.micros(links.shortest()) + " at the least")),
+            () -> addTime("round trip beyond the link delay", env.linkOverhead()));
   }
 
   private void addMachines(Optional<String> placement) {

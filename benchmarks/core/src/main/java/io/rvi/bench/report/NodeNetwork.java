@@ -13,7 +13,7 @@ import java.util.Optional;
  * The network between a run's nodes, which every table and chart names.
  *
  * @param roundTrip the simulated round trip; empty if there was none
- * @param overhead what the simulation was measured to add to that round trip
+ * @param overhead what the simulation was measured to add to that round trip; it can be negative
  */
 public record NodeNetwork(Nodes nodes, Optional<String> roundTrip, Optional<Duration> overhead) {
   /** A reader may take the round trip as asked for, unless the simulation added a larger share. */

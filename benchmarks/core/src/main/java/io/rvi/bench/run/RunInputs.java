@@ -9,6 +9,7 @@ import io.rvi.bench.bundle.Environment;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.config.Deviation;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
@@ -158,7 +159,8 @@ public record RunInputs(
       environment.set("hosts", Json.parse(RunFiles.write(hosts)));
     } else if (Experiments.named(config.value(Experiments.KEY)).stream()
         .anyMatch(one -> one.addsDistance(config))) {
-      environment.set("linkOverhead", Json.parse(RunFiles.write(LinkOverhead.measure())));
+      LinkOverhead overhead = LinkOverhead.subtract(CellKeys.linkDelay(config));
+      environment.set("linkOverhead", Json.parse(RunFiles.write(overhead)));
     }
     writer.add(BundleDirectory.ENV, "environment.json", Json.text(environment));
   }

@@ -70,7 +70,7 @@ final class CalibratedPlanTest {
                   .predictions())
           .filteredOn(prediction -> prediction.metric().equals("p50"))
           .singleElement()
-          .satisfies(p -> assertThat(p.value()).isCloseTo(sumMs + 0.2, within(0.2)))
+          .satisfies(p -> assertThat(p.value()).isCloseTo(sumMs + 0.1, within(0.2)))
           .satisfies(p -> assertThat(p.basis()).contains("links delayed uniform(10ms, 30ms)"));
     }
   }

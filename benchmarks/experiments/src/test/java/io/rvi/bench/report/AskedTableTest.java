@@ -99,6 +99,8 @@ final class AskedTableTest {
           0ms   | {"hosts": {}}                       | the hosts' own network
           1.5ms | {"linkOverhead": {"medianUs": 290}} | a simulated round trip of 1.5ms
           1.5ms | {"linkOverhead": {"medianUs": 310}} | a simulated round trip of 1.5ms (measured: 1.81ms)
+          0.3ms | {"linkOverhead": {"version": 2, "askedUs": 300, "achievedUs": 290}} | a simulated round trip of 0.3ms
+          0.1ms | {"linkOverhead": {"version": 2, "askedUs": 100, "achievedUs": 140}} | a simulated round trip of 0.1ms (measured: 0.14ms)
           """)
   void shouldNameTheNetwork(String roundTrip, String environment, String words) {
     String config = "{\"roundTrip\": {\"value\": \"" + roundTrip + "\", \"origin\": \"file\"}}";

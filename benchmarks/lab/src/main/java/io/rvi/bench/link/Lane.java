@@ -8,6 +8,7 @@ final class Lane {
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
   private final SplittableRandom random;
+  private final long ownDelayNs;
   private LinkShape shape = LinkShape.PLAIN;
   private boolean silent;
   private long passedBytes;
@@ -17,8 +18,10 @@ final class Lane {
   /** The bursts of all connections that wait for bandwidth, in the order of their arrival. */
   private final ArrayDeque<Passage> wire = new ArrayDeque<>();
 
-  Lane(SplittableRandom random) {
+  /** Creates a lane whose bursts wait {@code ownDelayNs} less than their delay, or not at all. */
+  Lane(SplittableRandom random, long ownDelayNs) {
     this.random = random;
+    this.ownDelayNs = ownDelayNs;
   }
 
   LinkShape shape() {
@@ -61,8 +64,8 @@ final class Lane {
   Passage enter(int bytes, HeldDelay delay, long nowNs) {
     forgetSent(nowNs);
     long startNs = wire.isEmpty() ? nowNs : wire.getLast().sentNs;
-    Passage passage =
-        new Passage(bytes, startNs + sendingNs(bytes), delay.ns(shape.delay(), random, nowNs));
+    long waitNs = Math.max(0, delay.ns(shape.delay(), random, nowNs) - ownDelayNs);
+    Passage passage = new Passage(bytes, startNs + sendingNs(bytes), waitNs);
     if (passage.sentNs != nowNs) {
       wire.add(passage);
     }

@@ -70,7 +70,7 @@ public final class Link implements AutoCloseable {
     this.target = target;
     this.transport = transport;
     for (Direction direction : Direction.values()) {
-      lanes.put(direction, new Lane(random.split()));
+      lanes.put(direction, new Lane(random.split(), transport.ownDelayNs()));
     }
   }
 

@@ -24,10 +24,11 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Network implements AutoCloseable {
   /**
-   * The number of event loops. A single loop could handle the traffic, but then a busy link would
-   * delay all the other links.
+   * The number of event loops. Waking a thread costs more than forwarding a message, and a leader
+   * sends to all followers at once, so one loop serves them with the fewest wake-ups. A second one
+   * keeps a busy link from delaying all others, but only if it finds a free CPU.
    */
-  private static final int LOOPS = 2;
+  private static final int LOOPS = Runtime.getRuntime().availableProcessors() < 8 ? 1 : 2;
 
   private static final long STOP_WAIT_SECONDS = 5;
 
@@ -35,6 +36,7 @@ public final class Network implements AutoCloseable {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(new PromptThreads());
   private final boolean epoll;
+  private final long ownDelayNs = OwnDelay.eachWay().toNanos();
   private final SplittableRandom random;
   private final List<Link> links = new ArrayList<>();
 
@@ -62,9 +64,17 @@ public final class Network implements AutoCloseable {
     Transport transport =
         epoll
             ? new Transport(
-                loops.next(), EpollServerSocketChannel.class, EpollSocketChannel.class, null)
+                loops.next(),
+                EpollServerSocketChannel.class,
+                EpollSocketChannel.class,
+                null,
+                ownDelayNs)
             : new Transport(
-                loops.next(), NioServerSocketChannel.class, NioSocketChannel.class, timer);
+                loops.next(),
+                NioServerSocketChannel.class,
+                NioSocketChannel.class,
+                timer,
+                ownDelayNs);
     Link link = new Link(name, listen, target, transport, random.split());
     link.open();
     links.add(link);

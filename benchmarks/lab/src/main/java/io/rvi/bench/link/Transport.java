@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  * @param channel the channel type of the connections
  * @param timer a precise timer for use with NIO, whose event loop rounds delays up to milliseconds;
  *     null with epoll
+ * @param ownDelayNs the {@link OwnDelay} of each direction
  */
 record Transport(
     EventLoop loop,
     Class<? extends ServerSocketChannel> serverChannel,
     Class<? extends SocketChannel> channel,
-    @Nullable ScheduledExecutorService timer) {
+    @Nullable ScheduledExecutorService timer,
+    long ownDelayNs) {
   /** Runs a task on the loop when {@link System#nanoTime} reaches the deadline. */
   void runAt(long dueNs, Runnable task) {
     if (timer == null) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the due times of queued bytes on a simulated clock. */
 final class LaneTest {
@@ -14,7 +16,7 @@ final class LaneTest {
   /** The origin of {@link System#nanoTime} is arbitrary, so the clock overflows during the test. */
   private static final long START_NS = Long.MAX_VALUE - 700 * MS;
 
-  private final Lane lane = new Lane(new SplittableRandom(1));
+  private final Lane lane = new Lane(new SplittableRandom(1), 0);
   private Lane.Passage first;
   private Lane.Passage second;
 
@@ -65,6 +67,22 @@ final class LaneTest {
     lane.reschedule(at(500));
 
     assertThat(second.dueNs()).isEqualTo(at(1_530));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 10, 0, 20",
+    "0, 30, 0, 0",
+    "0, 50, 0, 0",
+    "1000, 10, 1000, 20",
+    "1000, 50, 1000, 0"
+  })
+  void shouldTakeItsOwnDelayOffTheDelayButNotOffTheSendingTime(
+      long bytesPerSecond, long ownMs, long sendingMs, long waitMs) {
+    Lane slow = new Lane(new SplittableRandom(1), ownMs * MS);
+    slow.shape(new LinkShape(DELAY, bytesPerSecond), at(0));
+
+    assertThat(slow.enter(1_000, new HeldDelay(), at(0)).dueNs()).isEqualTo(at(sendingMs + waitMs));
   }
 
   private Lane.Passage enter(long ms) {

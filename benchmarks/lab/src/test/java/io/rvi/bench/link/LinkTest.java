@@ -61,7 +61,7 @@ class LinkTest {
     var loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     var timer = new ScheduledThreadPoolExecutor(1);
     Transport nio =
-        new Transport(loops.next(), NioServerSocketChannel.class, NioSocketChannel.class, timer);
+        new Transport(loops.next(), NioServerSocketChannel.class, NioSocketChannel.class, timer, 0);
     try (Link portable =
         new Link("a -> b", FreePorts.next(), echo.endpoint(), nio, new SplittableRandom(1))) {
       link = portable;

@@ -399,6 +399,11 @@ final class JmhOptions extends CommandLineOptions {
     return java.util.Optional.of(places.classes()).filter(path -> !path.isEmpty());
   }
 
+  /** Makes the forks' links subtract the proxies' own delay in each direction. */
+  void passOn(Duration ownDelay) {
+    places = places.withOwnDelay(ownDelay);
+  }
+
   /** Makes JMH stop at the first error, even if the user gave {@code -foe false}. */
   void failOnFirstError() {
     failsOnFirstError = true;

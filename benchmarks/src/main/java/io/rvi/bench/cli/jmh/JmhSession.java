@@ -3,6 +3,7 @@ package io.rvi.bench.cli.jmh;
 import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.bundle.RecordedEnvironment.Nodes;
+import io.rvi.bench.config.CellKeys;
 import io.rvi.bench.config.Problems;
 import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.ShellWords;
@@ -13,6 +14,7 @@ import io.rvi.bench.host.SimulatedDisk;
 import io.rvi.bench.jmh.ForkFiles;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Testbed;
+import io.rvi.bench.link.OwnDelay;
 import io.rvi.bench.os.PrivateText;
 import io.rvi.bench.remote.Fleet;
 import io.rvi.bench.render.TextRenderer;
@@ -102,7 +104,8 @@ final class JmhSession {
   int run() throws IOException, RunnerException, StartException, InterruptedException {
     Preflight.connect(options).close();
     if (options.roundTrip().isPresent() && !isRemote()) {
-      linkOverhead = LinkOverhead.measure().median();
+      linkOverhead =
+          LinkOverhead.subtract(options.roundTrip().flatMap(CellKeys::linkDelay)).excess();
     }
     return execute();
   }
@@ -141,6 +144,7 @@ final class JmhSession {
     // file.
     losses.toFile().deleteOnExit();
     options.noteLossesIn(losses);
+    options.passOn(OwnDelay.eachWay());
     boolean hidesLog = bundle != null && terminal.isInteractive() && !options.needsOwnOutput();
     PrintStream log = openLog(hidesLog);
     JmhProgress progress = new JmhProgress(terminal, planned, hidesLog);

@@ -392,6 +392,17 @@ final class JmhSetupTest {
   }
 
   @Test
+  void shouldPassTheProxiesOwnDelayToTheForks() throws Exception {
+    JmhOptions options = options("LatencyByReplicas -p roundTrip=1ms");
+    options.passOn(Duration.ofNanos(87_500));
+
+    assertThat(options.getProfilers())
+        .filteredOn(profiler -> profiler.getKlass().equals(ForkFiles.class.getName()))
+        .map(profiler -> ForkFiles.Places.parse(profiler.getOpts()).ownDelay())
+        .containsExactly(Duration.ofNanos(87_500));
+  }
+
+  @Test
   void shouldOfferNoCommandThatWouldBeRefused() throws Exception {
     List<String> arguments = List.of("AppendLatency", "-p", "fsyncDelay=1ms");
     TypedCommand typed = new TypedCommand("./rvi jmh", arguments, Map.of(), true);

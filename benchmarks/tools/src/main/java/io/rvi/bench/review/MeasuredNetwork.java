@@ -51,17 +51,13 @@ record MeasuredNetwork(
   /** The networks over which a bundle measured latency. */
   static List<MeasuredNetwork> of(Source source) {
     double ownMs = source.roundTripMs();
-    // The link overhead is the round trip over a delayed link minus the injected delay, so it
-    // already includes the machine's base round trip. Use the larger of the two, because not every
-    // bundle has measured the overhead.
-    double proxiedMs = Math.max(ownMs, source.linkOverheadMs());
     List<MeasuredNetwork> all = new ArrayList<>();
     source
         .linkDelay()
         .map(oneWay -> oneWay.meanNs() * 2e-6)
         .ifPresent(
             added -> {
-              double tripMs = added == 0 ? ownMs : proxiedMs + added;
+              double tripMs = added == 0 ? ownMs : source.linkTripMs(added);
               all.add(new MeasuredNetwork(source, Subject.LATENCY, "append.response.", tripMs));
               all.add(new MeasuredNetwork(source, Subject.ZONES, "append.", tripMs));
               all.add(new MeasuredNetwork(source, Subject.JMH, "LatencyByReplicas.", tripMs));
@@ -74,7 +70,10 @@ record MeasuredNetwork(
             ms ->
                 all.add(
                     new MeasuredNetwork(
-                        source, Subject.ROUND_TRIPS, Digits.plain(ms) + "ms.", proxiedMs + ms)));
+                        source,
+                        Subject.ROUND_TRIPS,
+                        Digits.plain(ms) + "ms.",
+                        source.distanceMs(ms))));
     return all.stream().filter(one -> !one.read("p50").isEmpty()).toList();
   }
 

@@ -268,8 +268,28 @@ public final class Source {
     return millis(environment().roundTrip());
   }
 
-  double linkOverheadMs() {
-    return millis(environment().linkOverhead());
+  /** The real round trip of links that were asked for the run's {@code roundTrip}. */
+  double linkTripMs(double askedMs) {
+    double overheadMs = millis(environment().linkOverhead());
+    // The overhead of an uncompensated link already includes the machine's base round trip. Use the
+    // larger of the two, because not every bundle has measured the overhead.
+    return shortestLinkMs()
+        .map(shortestMs -> Math.max(shortestMs, askedMs + overheadMs))
+        .orElse(Math.max(roundTripMs(), overheadMs) + askedMs);
+  }
+
+  /**
+   * The real round trip of links that were asked for one of {@code roundTrips}. What remained after
+   * the compensation was measured for another round trip, which may have been too short to give.
+   */
+  double distanceMs(double askedMs) {
+    return shortestLinkMs()
+        .map(shortestMs -> Math.max(shortestMs, askedMs))
+        .orElse(linkTripMs(askedMs));
+  }
+
+  private Optional<Double> shortestLinkMs() {
+    return environment().compensatedLinks().map(links -> links.shortest().toNanos() / 1e6);
   }
 
   double fsyncMs() {

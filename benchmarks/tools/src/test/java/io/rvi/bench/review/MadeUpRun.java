@@ -105,6 +105,16 @@ final class MadeUpRun {
     return this;
   }
 
+  MadeUpRun compensatedLinks(double askedUs, double achievedUs, double shortestUs) {
+    environment
+        .putObject("linkOverhead")
+        .put("version", 2)
+        .put("askedUs", askedUs)
+        .put("achievedUs", achievedUs)
+        .put("shortestUs", shortestUs);
+    return this;
+  }
+
   MadeUpRun withDataInMemory() {
     environment.putObject("disk").put("inMemory", true);
     return this;

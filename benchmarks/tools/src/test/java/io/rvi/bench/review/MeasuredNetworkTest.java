@@ -27,4 +27,27 @@ final class MeasuredNetworkTest {
         .extracting(MeasuredNetwork::roundTripMs)
         .containsExactly(latencyMs, distanceMs);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1ms,   1000, 1000, 2ms,   1,     2",
+    "20ms,  1800, 1675, 2ms,   19.875, 2",
+    "250us, 250,  500,  2ms,   0.5,   2",
+    "1ms,   1000, 1000, 0.1ms, 1,     0.5"
+  })
+  void shouldTakeCompensatedLinksAsAskedUnlessTheyCannotBeThatFast(
+      String trip, int askedUs, int achievedUs, String far, double latencyMs, double distanceMs) {
+    MadeUpRun run =
+        new MadeUpRun('a')
+            .roundTrip("250us")
+            .setting("roundTrip", trip)
+            .setting("roundTrips", far)
+            .compensatedLinks(askedUs, achievedUs, 500)
+            .latency(MadeUpRun.RAFT, 9)
+            .time(MadeUpRun.RAFT, "distance", far + ".p50", 9);
+
+    assertThat(MeasuredNetwork.of(run.own()))
+        .extracting(MeasuredNetwork::roundTripMs)
+        .containsExactly(latencyMs, distanceMs);
+  }
 }

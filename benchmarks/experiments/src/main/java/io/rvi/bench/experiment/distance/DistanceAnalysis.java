@@ -10,6 +10,7 @@ import io.rvi.bench.analysis.PairedRatio.Series;
 import io.rvi.bench.analysis.PooledPercentile;
 import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.baseline.BaselineSpec;
+import io.rvi.bench.bundle.RecordedEnvironment;
 import io.rvi.bench.figure.Basis;
 import io.rvi.bench.figure.CitedFigure;
 import io.rvi.bench.figure.Figure;
@@ -51,7 +52,7 @@ public abstract class DistanceAnalysis implements Analysis {
   private static final double NS_PER_MS = 1e6;
 
   private static final String LEGEND =
-      "added: the median round trip added between nodes, with lognormal jitter on each way. The proxies add some more. Clients and ZooKeeper are not delayed.";
+      "added: the median round trip added between nodes, with lognormal jitter on each way. %s Clients and ZooKeeper are not delayed.";
 
   private static final String FOLLOWER_LEGEND =
       "to one follower: only the links of one follower are delayed, without jitter.";
@@ -333,7 +334,7 @@ public abstract class DistanceAnalysis implements Analysis {
     rows.forEach(row -> missed.add(row.cell(), words(row), List.copyOf(row.byFork().values())));
     List<Section> sections = new ArrayList<>(missed.sections("Missed rates at a distance"));
     sections.add(
-        backends().section("Network distance", "Append latency", rows, notes(found, rows)));
+        backends().section("Network distance", "Append latency", rows, notes(run, found, rows)));
     sections.addAll(
         designRatios(run).sections("Distances in pairs", "Median latency, one over the other"));
     sections.addAll(shareSections(run));
@@ -352,11 +353,16 @@ public abstract class DistanceAnalysis implements Analysis {
     return sections;
   }
 
-  private static List<String> notes(List<DistanceFinding> found, List<DistanceFigures> rows) {
+  private static List<String> notes(
+      RunData run, List<DistanceFinding> found, List<DistanceFigures> rows) {
+    boolean isCompensated =
+        new RecordedEnvironment(run.json(RecordedEnvironment.PATH)).compensatedLinks().isPresent();
     List<String> notes = new ArrayList<>();
     found.forEach(
         one -> notes.addAll(Figures.note(one.name(), one.fork(), "FAILED", one.failure())));
-    notes.add(LEGEND);
+    notes.add(
+        LEGEND.formatted(
+            isCompensated ? "It includes the proxies' own delay." : "The proxies add some more."));
     if (!rows.stream().allMatch(row -> row.distance().delaysAll())) {
       notes.add(FOLLOWER_LEGEND);
     }
