@@ -76,7 +76,9 @@ public record LinkOverhead(
         subtractedUs = corrected(subtractedUs, tripUs - askedUs, askedUs, shortestUs);
       }
       double achievedUs = roundTrips(host, askedUs, subtractedUs, SAMPLE).quantileUs(0.5);
-      return new LinkOverhead(VERSION, askedUs, achievedUs, subtractedUs, shortestUs);
+      // If the machine was busier at first, a link that waited may have been the faster one.
+      return new LinkOverhead(
+          VERSION, askedUs, achievedUs, subtractedUs, Math.min(shortestUs, achievedUs));
     }
   }
 

@@ -28,6 +28,7 @@ final class LinkOverheadTest {
 
     assertThat(measured.askedUs()).isEqualTo(1_800);
     assertThat(measured.achievedUs()).isGreaterThan(1_800 - measured.subtractedUs());
+    assertThat(measured.shortestUs()).isLessThanOrEqualTo(measured.achievedUs());
     assertThat(OwnDelay.eachWay().toNanos() / 500.0)
         .isPositive()
         .isCloseTo(measured.subtractedUs(), within(0.01));
