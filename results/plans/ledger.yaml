@@ -4,5 +4,5 @@ min.insync.replicas: 2
 ratePerSecond: 200
 recordBytes: 4KiB
 roundTrip: 1.5ms               # between the zones, simulated
-fsyncDelay: 2ms                # added to each fsync, like a cloud volume
+fsyncDelay: 2ms                # one flush of a simulated disk, like a cloud volume
 p99: 10ms                      # the limit to meet

@@ -1,6 +1,6 @@
 # How many bytes do the nodes send and store in order to survive two crashes?
 #   ./rvi run -c benchmarks/src/main/resources/examples/bytes.yaml
-# About 20 min.
+# About 11 min.
 preset: designs
 backend: isr, raft
 experiment: latency

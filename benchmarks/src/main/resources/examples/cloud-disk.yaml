@@ -1,6 +1,6 @@
 # What does a disk like a cloud volume cost, at the median and the p99? The disk is simulated.
 #   ./rvi run -c benchmarks/src/main/resources/examples/cloud-disk.yaml
-# About 37 min.
+# About 24 min.
 preset: designs
 experiment: latency
 # At 1%, chance would decide whether the p99 of a single disk is a stall.

@@ -1,6 +1,6 @@
 # With very short round trips, what do replication and rare stalls cost on a disk like a cloud volume? The disk is simulated.
 #   ./rvi run -c benchmarks/src/main/resources/examples/data-centre-disk.yaml
-# About 27 min.
+# About 16 min.
 preset: designs
 backend: isr, raft
 experiment: latency

@@ -23,7 +23,6 @@ import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.host.SimulatedDisk;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Testbed;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.remote.Fleet;
@@ -282,7 +281,7 @@ final class RunSession {
    * Class data sharing halves the servers' startup time, which leaves more CPU for the measurement.
    */
   private void shareClasses(Lab lab, RunProgress progress) throws InterruptedException {
-    if (config.topology() != Topology.PROCESSES
+    if (!config.topology().hasLocalProcesses()
         || Pairing.haltsNodes(planned.plan())
         || CellFilter.cells(planned.plan()).allMatch(cell -> cell.has(Cell.Trait.EXTERNAL))) {
       return;

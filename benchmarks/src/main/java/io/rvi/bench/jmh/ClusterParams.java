@@ -32,12 +32,24 @@ public class ClusterParams extends LabParams {
   public String flush = "";
 
   /**
+   * Where the nodes run: processes, hosts, or embedded (in the fork's JVM, which warms up much
+   * sooner).
+   */
+  @Param("processes")
+  public String topology = "";
+
+  /**
    * A file that describes the remote hosts. rvi leaves this parameter empty and passes the file
    * through {@link ForkFiles} instead, so that host names and the file's random path do not appear
    * in JMH's results.
    */
   @Param("")
   public String hostsFile = "";
+
+  @Override
+  String topology() {
+    return topology;
+  }
 
   @Override
   String hosts() {

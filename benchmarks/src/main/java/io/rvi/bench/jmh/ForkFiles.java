@@ -65,6 +65,7 @@ public final class ForkFiles implements InternalProfiler {
    * @param news the file to which {@link #tell} appends
    * @param keys the values of a run's keys that apply to every fork
    * @param ownDelay the command's {@link OwnDelay}
+   * @param checksRate whether the command can start again at a lower rate
    */
   public record Places(
       String hosts,
@@ -73,39 +74,46 @@ public final class ForkFiles implements InternalProfiler {
       String losses,
       String news,
       Map<String, String> keys,
-      Duration ownDelay)
+      Duration ownDelay,
+      boolean checksRate)
       implements Serializable {
-    public static final Places NONE = new Places("", "", "", "", "", Map.of(), Duration.ZERO);
+    public static final Places NONE =
+        new Places("", "", "", "", "", Map.of(), Duration.ZERO, false);
 
     public Places withHosts(String file) {
-      return new Places(file, raw, classes, losses, news, keys, ownDelay);
+      return new Places(file, raw, classes, losses, news, keys, ownDelay, checksRate);
     }
 
     public Places withRaw(Path directory) {
-      return new Places(hosts, directory.toString(), classes, losses, news, keys, ownDelay);
+      return new Places(
+          hosts, directory.toString(), classes, losses, news, keys, ownDelay, checksRate);
     }
 
     public Places withClasses(Path archive) {
-      return new Places(hosts, raw, archive.toString(), losses, news, keys, ownDelay);
+      return new Places(hosts, raw, archive.toString(), losses, news, keys, ownDelay, checksRate);
     }
 
     public Places withLosses(Path file) {
-      return new Places(hosts, raw, classes, file.toString(), news, keys, ownDelay);
+      return new Places(hosts, raw, classes, file.toString(), news, keys, ownDelay, checksRate);
     }
 
     public Places withNews(Path file) {
-      return new Places(hosts, raw, classes, losses, file.toString(), keys, ownDelay);
+      return new Places(hosts, raw, classes, losses, file.toString(), keys, ownDelay, checksRate);
     }
 
     public Places withKeys(Map<String, String> values) {
-      return new Places(hosts, raw, classes, losses, news, values, ownDelay);
+      return new Places(hosts, raw, classes, losses, news, values, ownDelay, checksRate);
     }
 
     public Places withOwnDelay(Duration eachWay) {
-      return new Places(hosts, raw, classes, losses, news, keys, eachWay);
+      return new Places(hosts, raw, classes, losses, news, keys, eachWay, checksRate);
     }
 
-    public String value(Setting<String> key) {
+    public Places withRateCheck(boolean isOn) {
+      return new Places(hosts, raw, classes, losses, news, keys, ownDelay, isOn);
+    }
+
+    public String value(Setting<?> key) {
       return keys.getOrDefault(key.key(), key.defaultText());
     }
 
@@ -113,7 +121,16 @@ public final class ForkFiles implements InternalProfiler {
     public String text() {
       ObjectNode values = Json.object();
       keys.forEach(values::put);
-      return String.join(SEPARATOR, hosts, raw, classes, losses, news, values.toString(), ownDelay.toString());
+      return String.join(
+          SEPARATOR,
+          hosts,
+          raw,
+          classes,
+          losses,
+          news,
+          values.toString(),
+          ownDelay.toString(),
+          Boolean.toString(checksRate));
     }
 
     /** Decodes an option string that begins with a {@link #text}. */
@@ -123,7 +140,15 @@ public final class ForkFiles implements InternalProfiler {
       Json.parse(parts[5])
           .properties()
           .forEach(one -> keys.put(one.getKey(), one.getValue().asString()));
-      return new Places(parts[0], parts[1], parts[2], parts[3], parts[4], keys, Duration.parse(parts[6]));
+      return new Places(
+          parts[0],
+          parts[1],
+          parts[2],
+          parts[3],
+          parts[4],
+          keys,
+          Duration.parse(parts[6]),
+          Boolean.parseBoolean(parts[7]));
     }
   }
 
@@ -132,9 +157,9 @@ public final class ForkFiles implements InternalProfiler {
    * {@link Places#text}.
    */
   public ForkFiles(String options) {
-    String[] paths = options.split(SEPARATOR, 8);
+    String[] paths = options.split(SEPARATOR, 9);
     places = Places.parse(options);
-    standIns = paths.length > 7 ? RunFiles.read(paths[7], StandIns.class) : new StandIns(Map.of());
+    standIns = paths.length > 8 ? RunFiles.read(paths[8], StandIns.class) : new StandIns(Map.of());
   }
 
   /** Adds the stored parameters to this profiler's options, and returns any other unchanged. */
@@ -146,8 +171,16 @@ public final class ForkFiles implements InternalProfiler {
   }
 
   /** Returns the command's value of a key that no benchmark declares, or the key's default. */
-  static String value(Setting<String> key) {
-    return current.value(key);
+  static <T> T value(Setting<T> key) {
+    return key.parse(current.value(key));
+  }
+
+  /**
+   * Whether this fork checks that the CPUs carry its rate. Only the first does, which no fork has
+   * told anything before, because a new start would lose the results of the others.
+   */
+  static boolean checksRate() throws IOException {
+    return current.checksRate() && Files.size(Path.of(current.news())) == 0;
   }
 
   /** The one-way delay of the links between nodes; empty for none. */
@@ -210,17 +243,14 @@ public final class ForkFiles implements InternalProfiler {
     }
   }
 
-  /** Passes news to the parent command now. An announcement also becomes a line of JMH's log. */
-  static synchronized void tell(ForkNews news) {
-    if (news instanceof ForkNews.Announcement announcement) {
-      System.out.printf("%n# %s%n", announcement.text());
-    }
+  /** Tells the parent command how much longer this fork expects to run. */
+  static void tell(Duration left) {
     String file = current.news();
     if (file.isEmpty()) {
       return;
     }
     try {
-      Files.writeString(Path.of(file), news.line() + "\n", StandardOpenOption.APPEND);
+      Files.writeString(Path.of(file), left + "\n", StandardOpenOption.APPEND);
     } catch (IOException e) {
       // News changes no result, so the measurement goes on.
       System.out.printf("%n# could not reach the command: %s%n", e.getMessage());

@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /** The parameters that every benchmark has, and the machines and disk that they select. */
 @State(Scope.Benchmark)
-public class LabParams {
+public abstract class LabParams {
   /**
    * The testbed that this JVM is connected to. JMH skips the teardown of a failed benchmark, so the
    * next setup in the same JVM must be able to disconnect it.
@@ -33,13 +33,6 @@ public class LabParams {
   /** Payload size of each record, in bytes. */
   @Param("1024")
   public int recordBytes;
-
-  /**
-   * Where the nodes run: processes, hosts, or embedded (in the fork's JVM, which warms up much
-   * sooner).
-   */
-  @Param("processes")
-  public String topology = "";
 
   /**
    * The backend's other settings, as {@code key=value} entries separated by semicolons. An entry
@@ -61,7 +54,7 @@ public class LabParams {
     disconnect();
     SimulatedDisk disk = SimulatedDisk.of(ForkFiles.value(FsyncDelay.KEY));
     boolean isUsed =
-        !hosts().isEmpty() && SettingType.oneOf(Topology.class).parse(topology).isRemote();
+        !hosts().isEmpty() && SettingType.oneOf(Topology.class).parse(topology()).isRemote();
     List<HostSpec> specs = isUsed ? HostSpec.read(Path.of(hosts())) : List.of();
     Fleet fleet = Fleet.open(specs);
     try {
@@ -82,6 +75,9 @@ public class LabParams {
   public void disconnect() {
     CONNECTED.getAndSet(Testbed.LOCAL).fleet().close();
   }
+
+  /** The value of the parameter {@code topology}, whose default depends on the benchmark. */
+  abstract String topology();
 
   /** The file that describes the remote hosts; empty if there is none. */
   String hosts() {

@@ -1,6 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.FlushChoices;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.experiment.jmh.TrialScores;
 import io.rvi.bench.finding.CellFinding;
@@ -10,9 +11,12 @@ import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.plan.Workload;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -31,8 +35,8 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * Measures open-loop append latency of several backends at several replica counts. By default, Raft
  * runs with fsync, and each ISR backend with and without it. Each fork is one repetition of the
- * {@code latency} experiment: it warms up one cluster per backend, and then runs all loads in short
- * slices in random order, so that changes in the machine's speed affect all loads alike.
+ * {@code latency} experiment: it warms up one server JVM per backend, and then runs all loads in
+ * short slices in random order, so that changes in the machine's speed affect all loads alike.
  *
  * <p>The primary score is only the trial's duration. The secondary results, here for three replicas
  * with fsync, are {@code isr.n3.group.p50}, {@code isr.n3.group.p99}, the baseline's {@code
@@ -114,7 +118,14 @@ public class LatencyByReplicas {
     @Param(FlushChoices.RECOMMENDED)
     public String deployments = "";
 
-    /** Appends per second. At 250, five Raft processes and the client can saturate two cores. */
+    /**
+     * Where the nodes run: shared (one server JVM for each backend), processes, hosts, or embedded
+     * (in the fork's JVM).
+     */
+    @Param("shared")
+    public String topology = "";
+
+    /** Appends per second. */
     @Param("150")
     public int ratePerSecond;
 
@@ -124,13 +135,38 @@ public class LatencyByReplicas {
     @Param("20")
     public int seconds;
 
+    /**
+     * The most seconds that each fork adds, in all, for the loads whose p99 is neither precise nor
+     * clearly on one side of the limit {@code p99}. Without a limit, it adds none.
+     */
+    @Param("0")
+    public int extraSeconds;
+
+    /** Whether the baselines take turns too. */
+    @Param("true")
+    public boolean latencyBaseline;
+
     /** The arrival pattern: constant, poisson (like independent users) or bursts (of ten). */
     @Param("constant")
     public String arrivals = "";
 
-    InterleavedPlan.Load each(LayoutParams layout) {
+    @Override
+    String topology() {
+      return topology;
+    }
+
+    InterleavedPlan.Load each(LayoutParams layout) throws IOException {
+      Optional<Duration> limit =
+          Optional.of(ForkFiles.value(RunKeys.P99_LIMIT)).filter(time -> !time.isZero());
       Workload workload = InterleavedPlan.appends(arrivals, layout.layout());
-      return new InterleavedPlan.Load(ratePerSecond, seconds, workload, ForkFiles.linkDelay());
+      return new InterleavedPlan.Load(
+          ratePerSecond,
+          seconds,
+          workload,
+          ForkFiles.linkDelay(),
+          InterleavedPlan.untilDecided(limit, extraSeconds),
+          latencyBaseline,
+          ForkFiles.checksRate());
     }
 
     List<Cell> cells() {

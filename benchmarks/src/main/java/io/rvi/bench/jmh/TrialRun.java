@@ -22,10 +22,12 @@ import io.rvi.bench.run.TrialRunner;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.trial.LoadAudit;
 import io.rvi.bench.trial.ProcessEnd;
+import io.rvi.bench.trial.TrialProgress;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
@@ -84,13 +86,7 @@ public class TrialRun {
       PhaseTimes times = new PhaseTimes();
       try {
         for (Trial trial : trials) {
-          runner.run(
-              plan.seed(),
-              trial,
-              phase -> {
-                times.began(phase, System.nanoTime());
-                System.out.printf("%n# %s%n", phase);
-              });
+          runner.run(plan.seed(), trial, progress(times));
         }
         times.text(System.nanoTime()).ifPresent(text -> System.out.printf("%n# %s%n", text));
       } finally {
@@ -111,6 +107,21 @@ public class TrialRun {
               found -> System.out.printf("%n# %s failed: %s%n", found.baseline(), found.failure()));
       return findings;
     }
+  }
+
+  private static TrialProgress progress(PhaseTimes times) {
+    return new TrialProgress() {
+      @Override
+      public void accept(String phase) {
+        times.began(phase, System.nanoTime());
+        System.out.printf("%n# %s%n", phase);
+      }
+
+      @Override
+      public void endsIn(Duration left) {
+        ForkFiles.tell(left);
+      }
+    };
   }
 
   /** Keeps an interrupted fork's measurements beside its raw files. JMH gets no score from it. */

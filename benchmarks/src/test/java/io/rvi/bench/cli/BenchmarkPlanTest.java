@@ -73,7 +73,7 @@ final class BenchmarkPlanTest {
     "LatencyByReplicas -p ratePerSecond=100, -f 2 -p seconds=15",
     "LatencyByReplicas -p ratePerSecond=50 -f 10, -p seconds=6",
     "LatencyByReplicas -p ratePerSecond=75, -p seconds=9",
-    "LatencyByReplicas -p ratePerSecond=2000, -f 2 -p seconds=9"
+    "LatencyByReplicas -p ratePerSecond=2000, -f 2 -p seconds=10"
   })
   void shouldOfferTheShortestLoadsThatGiveAP99(String typed, String options) {
     String shorter = typed + " " + options;

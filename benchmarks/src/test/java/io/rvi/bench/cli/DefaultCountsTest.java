@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleShelf;
+import io.rvi.bench.bundle.OperationTimes;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -46,15 +48,33 @@ final class DefaultCountsTest {
   }
 
   @Test
-  void shouldReportAContradictionOnlyFromATrialThatRanAlone() throws IOException {
+  void shouldReportAContradictionWithoutRepeatingItsTrial() throws IOException {
     Typed run =
         jmh(
             "-p backend=claims-in-sync -p replicas=2 -p flush=none"
                 + " -p settings=memory.replication=majority;failureDetection=100ms");
 
     assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.OUTSIDE_BAND);
-    assertThat(run.err()).containsSubsequence("will be repeated alone", "crashes survived 0");
+    assertThat(run.err()).contains("crashes survived 0").doesNotContain("will be repeated alone");
     assertThat(new Rederivation(bundle()).verify()).isEmpty();
+  }
+
+  /** So few turns cannot show that a limit is met, so the load takes all of the extra time. */
+  @Test
+  void shouldVerifyALoadThatTookMoreTurnsThanPlanned() throws IOException {
+    Typed run =
+        jmh(
+            "-p backend=memory -p replicas=1 -p flush=none -p ratePerSecond=300 -p p99=1min"
+                + " -p extraSeconds=1");
+
+    assertThat(run.code()).as(run.err()).isZero();
+    Bundle bundle = bundle();
+    List<String> samples =
+        bundle.files("raw/jmh/").stream().filter(name -> name.endsWith("latency.csv.gz")).toList();
+    assertThat(samples).hasSize(1);
+    assertThat(OperationTimes.read(bundle.directory().resolve(samples.get(0)), 0).intended())
+        .isEqualTo(600);
+    assertThat(new Rederivation(bundle).verify()).isEmpty();
   }
 
   private Typed jmh(String options) {

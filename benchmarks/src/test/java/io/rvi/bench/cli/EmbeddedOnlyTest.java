@@ -29,7 +29,7 @@ final class EmbeddedOnlyTest {
           -Pbackend=memory -Ptopology=embedded      | EMBEDDED  | false
           -Pbackend=isr,memory                      | EMBEDDED  | true
           -Pbackend=isr,memory -Ptopology=processes | PROCESSES | false
-          -Pbackend=isr                             | PROCESSES | false
+          -Pbackend=isr                             | SHARED    | false
           """)
   void shouldPlanOneTopologyForAllBackends(String options, String topology, boolean isNoted) {
     String plan = rvi.run(0, (Object[]) ("plan --json --preset smoke " + options).split(" ", -1));

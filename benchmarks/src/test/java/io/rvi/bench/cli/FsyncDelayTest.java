@@ -31,7 +31,7 @@ final class FsyncDelayTest {
 
   @ParameterizedTest
   @CsvSource({
-    "topology=embedded, topology=processes",
+    "topology=embedded, topology=shared",
     "latencyInOneJvm=true, latencyInOneJvm=false",
     "backend=etcd, backend etcd"
   })

@@ -161,7 +161,7 @@ final class RejectedInputTest {
           -p ratePerSecond=2000000             | 1000000
           Failover -p event=controller-kill -p backend=raft | raft cannot run event=CONTROLLER_KILL
           -p seconds=1.5s                      | a multiple of 1s
-          -p settings=min.insync.replicas=4 -p backend=isr | 4 exceeds replicas 3
+          -p settings=min.insync.replicas=4 -p backend=isr -p replicas=3 | 4 exceeds replicas 3
           """)
   void shouldRejectJmhOptionsBeforeAnyFork(String line, String cause) {
     // The JVM path is invalid, so that JMH cannot start a cluster even if an input check stops

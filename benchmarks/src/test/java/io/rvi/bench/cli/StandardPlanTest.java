@@ -236,7 +236,12 @@ final class StandardPlanTest {
   @Test
   void shouldShareJvmsBetweenFlushClassesOnlyOfItsOwnNodes() {
     Plan plan =
-        planned("experiment=latency", "backend=raft,etcd", "replicas=3", "flush=none,group");
+        planned(
+            "experiment=latency",
+            "backend=raft,etcd",
+            "replicas=3",
+            "flush=none,group",
+            "topology=processes");
 
     assertThat(plan.cells().stream().map(new SharedClusters(plan)::clusterOf).distinct())
         .map(Cell::backend)

@@ -47,7 +47,7 @@ final class SwappedBackendTest {
     assertThat(shell.errors())
         .contains(
             "kafka cannot run in the client's JVM",
-            "every backend runs as separate processes and crashes are kills");
+            "every backend runs in server JVMs and crashes are kills");
   }
 
   @Test

@@ -43,7 +43,7 @@ final class HostKeysTest {
   @Test
   void shouldPlanTheSameTrialsAsWithLocalProcesses() {
     String run = "replicas=3 flush=none experiment=latency,tolerance,rate,outage,detection,slow";
-    Plan local = PlanDraft.plan(read(run)).plan();
+    Plan local = PlanDraft.plan(read(run + " topology=processes")).plan();
     Plan remote = PlanDraft.plan(read(run + " topology=hosts hosts=a,b,c,d,e")).plan();
 
     assertThat(RunFiles.write(remote).replace("\"HOSTS\"", "\"PROCESSES\""))

@@ -53,7 +53,7 @@ final class ExampleBackendTest {
 
   @Test
   @Tag("clusters")
-  void shouldMeasureTheExampleInAProcessOfItsOwn() throws Exception {
+  void shouldMeasureTheExampleInAServerJvm() throws Exception {
     rvi.run(0, measure);
 
     assertThat(RunFiles.read(rvi.bundle().read(RunFiles.TABLE), DecisionTable.class).rows())
@@ -61,7 +61,7 @@ final class ExampleBackendTest {
         .singleElement()
         .satisfies(
             row -> {
-              assertThat(row.topology()).isEqualTo("processes");
+              assertThat(row.topology()).isEqualTo("shared");
               assertThat(row.load().p50().value()).isPositive();
             });
   }

@@ -56,6 +56,15 @@ public interface ServerBackend extends LogBackend {
     return true;
   }
 
+  /**
+   * Whether several nodes, also of different clusters, can run in one JVM. The harness then calls
+   * the main method of their {@link Program.Jvm} once for each, on a thread of its own. Only their
+   * arguments may differ.
+   */
+  default boolean canShareJvm() {
+    return false;
+  }
+
   /** The setting that limits the bytes that one server stores, if the product has such a quota. */
   default Optional<Setting<Long>> storageQuota() {
     return Optional.empty();

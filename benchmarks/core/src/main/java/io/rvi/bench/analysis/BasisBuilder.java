@@ -184,8 +184,12 @@ public final class BasisBuilder {
             case EMBEDDED -> Basis.ONE_JVM;
             case HOSTS -> sharesKernel ? "hosts that share a kernel" : "one host per node";
             case KUBERNETES -> sharesKernel ? "pods that share a node" : "one pod per machine";
-            case PROCESSES -> isHalted(how) ? "nodes halted in one JVM" : "one host";
+            case SHARED, PROCESSES -> isHalted(how) ? "nodes halted in one JVM" : "one host";
           });
+      boolean isShared =
+          how.conditions.contains(Condition.GRID_LOAD)
+              && new SharedClusters(run.plan()).hasOneServerJvm(cell);
+      conditions.add(isShared ? Basis.SERVER_JVM : "");
     }
     conditions.addAll(SettingWords.of(cell));
     return conditions.stream().filter(phrase -> !phrase.isEmpty()).toList();

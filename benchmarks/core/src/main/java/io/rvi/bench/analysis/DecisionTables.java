@@ -9,6 +9,7 @@ import io.rvi.bench.finding.Findings;
 import io.rvi.bench.finding.LoadFinding;
 import io.rvi.bench.finding.LossFinding;
 import io.rvi.bench.finding.Warning;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.BaselineSpecs;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.LoadSpec;
@@ -186,7 +187,7 @@ public final class DecisionTables {
         cell.replicas(),
         cell.flush().name().toLowerCase(Locale.ROOT),
         cell.recordBytes(),
-        cell.topology().name().toLowerCase(Locale.ROOT),
+        topologyInEffect(cell).name().toLowerCase(Locale.ROOT),
         load(cell, loads),
         faults(cell, crashes, losses),
         Warning.texts(CellWarnings.of(plan, findings, cell)));
@@ -326,5 +327,11 @@ public final class DecisionTables {
     return median.value() != null && outages.size() > crashes.size()
         ? Figure.of(median.value(), "ms", outages.size())
         : median;
+  }
+
+  private Topology topologyInEffect(Cell cell) {
+    return cell.topology() == Topology.SHARED && !new SharedClusters(plan).hasOneServerJvm(cell)
+        ? Topology.PROCESSES
+        : cell.topology();
   }
 }

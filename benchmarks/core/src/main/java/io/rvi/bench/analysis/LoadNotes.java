@@ -161,6 +161,11 @@ final class LoadNotes {
     if (new SharedClusters(plan).mixFlushClasses() && !Pairing.isInOneJvm(plan)) {
       notes.add("Each node process ran one node for every flush class.");
     }
+    if (plan.cells().stream().anyMatch(new SharedClusters(plan)::hasOneServerJvm)) {
+      notes.add(
+          "Under load, a backend's nodes shared one server JVM, unless it needs processes. A slice"
+              + " in which that JVM or the client collected garbage was repeated.");
+    }
     if (Pairing.haltsNodes(plan)) {
       notes.add(
           "All nodes and the client shared one JVM, in which the crash trials ran side by side.");
@@ -178,7 +183,9 @@ final class LoadNotes {
         .flatMap(found -> Stream.ofNullable(found.load()))
         .anyMatch(load -> load.slices() != null && load.slices().set() > 0)) {
       notes.add(
-          "For lack of memory, or because of several partitions, some clusters ran one after another. Loads that did not run together have no paired ratio.");
+          "For lack of memory"
+              + (Rules.of(plan).pairsAllDesigns() ? "" : ", or because of several partitions")
+              + ", some clusters ran one after another. Loads that did not run together have no paired ratio.");
     }
     return notes;
   }

@@ -4,22 +4,23 @@ import io.rvi.api.Flush;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Layouts;
+import io.rvi.bench.plan.Loads;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.plan.Repetitions;
 import io.rvi.bench.plan.Rules;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Determines which of a plan's cells share a cluster while they are under load. */
 public record SharedClusters(Plan plan) {
 
-  /**
-   * Returns a key that is equal for cells that can share a cluster or its JVMs. Cells with several
-   * partitions cannot share: their partitions would spread over all nodes of the cell with the most
-   * replicas, and the idle partitions of other cells would use CPU time. Cells of a backend that
-   * puts every topic on every node cannot share either.
-   */
+  /** Returns a key that is equal for cells that can share a cluster or its JVMs. */
   public Cell clusterOf(Cell cell) {
-    if (Layouts.of(plan.loadSpec()).partitions() > 1 || cell.has(Cell.Trait.NO_PLACEMENT)) {
+    if (hasOneServerJvm(cell)) {
+      return new Cell(
+          cell.backend(), 1, Flush.NONE, cell.recordBytes(), cell.topology(), Map.of(), false);
+    }
+    if (needsOwnSize(cell)) {
       return cell;
     }
     return new Cell(
@@ -32,6 +33,26 @@ public record SharedClusters(Plan plan) {
         cell.topology(),
         cell.settings(),
         false);
+  }
+
+  /**
+   * Whether a cell's cluster must have exactly as many nodes as the cell has replicas. Several
+   * partitions would spread over all nodes of a larger one, and some backends put every topic on
+   * every node.
+   */
+  public boolean needsOwnSize(Cell cell) {
+    return Layouts.of(plan.loadSpec()).partitions() > 1 || cell.has(Cell.Trait.NO_PLACEMENT);
+  }
+
+  /**
+   * Whether all nodes of a cell's backend share one server JVM under load. They do not in a plan
+   * with a rate sweep, which reuses the JVMs and measures without turns.
+   */
+  public boolean hasOneServerJvm(Cell cell) {
+    return cell.topology() == Topology.SHARED
+        && !Pairing.isInOneJvm(plan)
+        && plan.rate() == null
+        && Loads.hasShortTurns(plan.loadSpec());
   }
 
   /**
@@ -56,7 +77,7 @@ public record SharedClusters(Plan plan) {
     Repetitions repetitions = Repetitions.of(plan);
     return repetitions.sharesClusters()
         && plan.cells().stream()
-            .filter(repetitions::loads)
+            .filter(cell -> repetitions.loads(cell) && !hasOneServerJvm(cell))
             .collect(
                 Collectors.groupingBy(
                     this::clusterOf, Collectors.mapping(Cell::flush, Collectors.toSet())))
@@ -78,7 +99,7 @@ public record SharedClusters(Plan plan) {
    */
   public boolean sharesJvms(Cell cell) {
     return Rules.of(plan).sharesJvms()
-        && cell.topology() == Topology.PROCESSES
+        && cell.topology().hasLocalProcesses()
         && !Pairing.isInOneJvm(plan)
         && !cell.has(Cell.Trait.NEEDS_OWN_JVM)
         && !cell.has(Cell.Trait.EXTERNAL);

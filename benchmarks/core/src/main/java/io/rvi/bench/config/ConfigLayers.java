@@ -6,7 +6,6 @@ import io.rvi.bench.config.Origin.Kind;
 import io.rvi.bench.config.SharedKeys.Offer;
 import io.rvi.bench.config.SharedKeys.Reach;
 import io.rvi.bench.lab.BackendPath;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.os.Secrets;
 import io.rvi.bench.os.Shareable;
 import io.rvi.bench.plan.BackendSupport;
@@ -282,7 +281,7 @@ public final class ConfigLayers implements HostKeys.Values {
     Origin origin = origin(key);
     Optional<String> why =
         BackendSupport.whyEmbedded(selected, origin.isUsers() && !value(OneJvm.KEY));
-    if (why.isPresent() && value(RunKeys.TOPOLOGY) == Topology.PROCESSES) {
+    if (why.isPresent() && value(RunKeys.TOPOLOGY).hasLocalProcesses()) {
       given.put(key, new Sourced("embedded", origin));
       deviations.add(new Deviation(key, origin, Deviations.Kind.UNSUPPORTED, why.get()));
     }

@@ -112,7 +112,7 @@ public final class HostKeys {
     return switch (topology) {
       case HOSTS -> List.of(HOSTS, INVENTORY, GROUP, SSH_CONFIG, WORK, JAVA, SUDO);
       case KUBERNETES -> List.of(KUBE_CONTEXT, KUBE_NAMESPACE, KUBE_SELECTOR, WORK, JAVA);
-      case EMBEDDED, PROCESSES -> List.of();
+      case EMBEDDED, SHARED, PROCESSES -> List.of();
     };
   }
 

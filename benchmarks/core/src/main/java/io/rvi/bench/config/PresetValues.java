@@ -49,7 +49,7 @@ final class PresetValues {
       texts.putAll(Preset.firstLook());
     }
     boolean wantsProcesses =
-        layers.isUsers(RunKeys.TOPOLOGY) && layers.value(RunKeys.TOPOLOGY) == Topology.PROCESSES;
+        layers.isUsers(RunKeys.TOPOLOGY) && layers.value(RunKeys.TOPOLOGY).hasLocalProcesses();
     if (preset == Preset.BRIEF
         && !(isRun && !wantsProcesses && fitsOneJvm(preset, all, BRIEF_NODES))) {
       // Use the rate and warm-up limit of the quick preset, because separate processes need more
@@ -91,7 +91,7 @@ final class PresetValues {
     if (affectsOthers && !layers.isUsers(OneJvm.KEY) && !layers.isUsers(RunKeys.TOPOLOGY)) {
       String reason =
           String.join(" and ", apart)
-              + " cannot run in the client's JVM, so every backend runs as separate processes and"
+              + " cannot run in the client's JVM, so every backend runs in server JVMs and"
               + " crashes are kills; this takes longer, and the times differ from those of a"
               + " preview in one JVM";
       Origin origin = new Origin(Kind.PRESET, preset.label());

@@ -170,9 +170,10 @@ public final class RunKeys {
       Setting.of(
           "topology",
           SettingType.oneOf(Topology.class),
-          "processes",
-          "Where nodes run: processes (one JVM each), hosts (one machine each, over SSH),"
-              + " kubernetes (one pod each) or embedded (one shared JVM, not citable).");
+          "shared",
+          "Where nodes run: processes (one JVM each), shared (the same, but one server JVM for"
+              + " each backend in the latency experiment), hosts (one machine each, over SSH),"
+              + " kubernetes (one pod each) or embedded (in the client's JVM, not citable).");
 
   public static final Setting<String> ZOOKEEPER =
       new Setting<>(
@@ -188,7 +189,7 @@ public final class RunKeys {
           "nodeHeap",
           SettingType.LARGE_BYTES,
           "512MiB",
-          "Heap size of each node process.",
+          "Heap size of each node process. A shared JVM has that of its largest cluster.",
           value -> value < 64 << 20 || value > 1L << 40 ? "must be 64MiB to 1TiB" : "");
 
   public static final Setting<Boolean> OPTIMIZING_COMPILER =

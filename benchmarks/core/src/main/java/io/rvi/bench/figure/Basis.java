@@ -28,6 +28,9 @@ public record Basis(
   /** The stored condition of nodes that shared the client's JVM. */
   public static final String ONE_JVM = "one JVM (not citable)";
 
+  /** The condition of a load whose nodes shared a JVM with each other, but not with the client. */
+  public static final String SERVER_JVM = "one server JVM (latencies exclude GC pauses)";
+
   /** Properties that determine which problems and caveats apply to a figure. */
   public enum Trait {
     /** The figure comes from trials, whether or not they gave a value. */

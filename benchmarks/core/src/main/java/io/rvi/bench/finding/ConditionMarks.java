@@ -36,18 +36,7 @@ public final class ConditionMarks {
    */
   private static final long STOLEN_TICKS_MIN = 5;
 
-  private static final long TICK_NS = 10_000_000;
-
   private static final double PERCENT = 100;
-
-  /** Above this CPU utilization, queueing for a CPU dominates latency. */
-  private static final double UTILIZATION_MAX = 0.75;
-
-  /**
-   * The limit on the mean number of runnable threads waiting per CPU. This limit also detects when
-   * other programs occupy the CPUs.
-   */
-  private static final double WAITING_MAX = 1;
 
   /**
    * The share of the time above which JVM pauses affect the median. Below it, they affect only tail
@@ -190,9 +179,14 @@ public final class ConditionMarks {
               Mark.LEADER_MOVED, "the epoch grew by " + seen.leaderMoves() + " during the load"));
     }
     seen.jvms().stream()
-        .filter(jvm -> jvm.stoppedNs() > JvmPauses.SHARE_MAX * seen.measuredNs())
+        .filter(jvm -> jvm.stoppedNs() > JvmPauses.SHARE_MAX * seen.measuredNs() || stopsAll(jvm))
         .forEach(jvm -> warnings.add(new Warning(Mark.JVM_PAUSES, pauses(seen, jvm))));
     return warnings;
+  }
+
+  /** A round with such a pause is kept only if its repeats had one too, or if an append failed. */
+  private static boolean stopsAll(JvmPauses jvm) {
+    return jvm.process().equals(JvmPauses.SHARED) && jvm.collectorNs() > 0;
   }
 
   /** The marks of those conditions that affect the latency at a quantile. */
@@ -201,10 +195,32 @@ public final class ConditionMarks {
         quantile > 0.5
             || seen.jvms().stream()
                 .anyMatch(jvm -> jvm.stoppedNs() > MEDIAN_PAUSES_MAX * seen.measuredNs());
+    boolean starvationShows = quantile > 0.5 || !isStarvedOnlyBriefly(seen);
     return warnings(seen).stream()
         .map(Warning::mark)
         .filter(mark -> mark != Mark.JVM_PAUSES || pausesShow)
+        .filter(mark -> mark != Mark.CPU_STARVED || starvationShows)
         .toList();
+  }
+
+  /** Whether most rounds had enough CPU time, so that the others decide the tail but no median. */
+  private static boolean isStarvedOnlyBriefly(LoadConditions seen) {
+    LoadConditions.Steal steal = seen.steal();
+    Double pressure = steal == null ? null : steal.medianPressure();
+    return pressure != null && pressure <= 1 && steal(steal).isEmpty();
+  }
+
+  /**
+   * Returns the mark {@code CPU STARVED} if any of the loads that took turns has it at a quantile.
+   * They shared the CPUs, so one that stayed just within the limit was hardly better off. A load
+   * that missed its rate has no latency, and does not cost the others theirs.
+   */
+  public static List<Mark> ofAnyStarved(List<LoadFinding> together, double quantile) {
+    boolean isStarved =
+        together.stream()
+            .filter(load -> !load.saturated())
+            .anyMatch(load -> ofConditions(load, quantile).contains(Mark.CPU_STARVED));
+    return isStarved ? List.of(Mark.CPU_STARVED) : List.of();
   }
 
   /**
@@ -242,8 +258,9 @@ public final class ConditionMarks {
     if (ticks == null || uses == null || cores == null || seen.machines() != null) {
       return false;
     }
-    long othersNs = ticks.busy() * TICK_NS - uses.stream().mapToLong(ProcessorUse::ranNs).sum();
-    return othersNs <= (1 - UTILIZATION_MAX) * cores * seen.measuredNs();
+    long othersNs =
+        ticks.busy() * CpuDemand.TICK_NS - uses.stream().mapToLong(ProcessorUse::ranNs).sum();
+    return othersNs <= (1 - CpuDemand.UTILIZATION_MAX) * cores * seen.measuredNs();
   }
 
   private static Optional<Warning> steal(LoadConditions.@Nullable Steal steal) {
@@ -284,41 +301,10 @@ public final class ConditionMarks {
   }
 
   private static Optional<Warning> starvation(LoadConditions seen, boolean includesOwn) {
-    if (seen.processors() == null || seen.cores() == null) {
-      return Optional.empty();
-    }
-    List<ProcessorUse> all = seen.processors();
-    if (seen.machines() == null) {
-      return starvation(all, seen.cores(), seen.measuredNs(), includesOwn);
-    }
-    return seen.machines().stream()
-        .flatMap(
-            machine ->
-                starvation(
-                    all.stream()
-                        .filter(use -> machine.processes().contains(use.process()))
-                        .toList(),
-                    machine.cores(),
-                    seen.measuredNs(),
-                    includesOwn)
-                    .stream())
-        .findFirst();
-  }
-
-  private static Optional<Warning> starvation(
-      List<ProcessorUse> uses, int cores, long measuredNs, boolean includesOwn) {
-    double running = uses.stream().mapToDouble(ProcessorUse::ranNs).sum() / measuredNs;
-    double waiting = uses.stream().mapToDouble(ProcessorUse::waitedNs).sum() / measuredNs;
-    String detail =
-        String.format(
-            Locale.ROOT,
-            "%.2f of %d CPUs busy and %.1f threads waiting on average",
-            running,
-            cores,
-            waiting);
-    boolean isStarved =
-        running > UTILIZATION_MAX * cores ? includesOwn : waiting > WAITING_MAX * cores;
-    return isStarved ? Optional.of(new Warning(Mark.CPU_STARVED, detail)) : Optional.empty();
+    return CpuDemand.of(seen).stream()
+        .filter(demand -> demand.isBusy() ? includesOwn : demand.pressure() > 1)
+        .findFirst()
+        .map(demand -> new Warning(Mark.CPU_STARVED, demand.text()));
   }
 
   private static String pauses(LoadConditions seen, JvmPauses jvm) {

@@ -1,5 +1,6 @@
 package io.rvi.bench.finding;
 
+import io.rvi.bench.lab.NodeHosts;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,6 +15,9 @@ import java.util.regex.Pattern;
 public record JvmPauses(String process, long collectorNs, long stoppedNs, long longestNs) {
   /** The name of the process that sends the load. */
   public static final String HARNESS = "harness";
+
+  /** The name of a JVM that all nodes share. */
+  public static final String SHARED = NodeHosts.SHARED_PROCESS;
 
   /**
    * The limit on the share of the time for which a JVM may be paused. Beyond it, pauses alone can

@@ -46,11 +46,14 @@ public record LoadConditions(
    *     from rules version 7 on (see {@code Plan.RULES})
    * @param ticks the kernel's counters for the CPUs that the harness may use; null before rules
    *     version 7
+   * @param medianPressure the median of the rounds' {@link CpuDemand#pressure}; null before rules
+   *     version 21, which also did not count stolen time as busy
    */
   public record Steal(
       double share,
       int repeatedRounds,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Ticks ticks) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Ticks ticks,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double medianPressure) {}
 
   /**
    * The kernel's counters of CPU time that was used, and that a hypervisor or a quota withheld.

@@ -105,7 +105,7 @@ public record BackendSupport(LogBackend backend) {
    * asks no backend for processes, although its topology names them.
    */
   public Optional<String> lacks(Topology topology, boolean isInOneJvm) {
-    return isInOneJvm && topology == Topology.PROCESSES ? Optional.empty() : lacks(topology);
+    return isInOneJvm && topology.hasLocalProcesses() ? Optional.empty() : lacks(topology);
   }
 
   /**
@@ -134,6 +134,13 @@ public record BackendSupport(LogBackend backend) {
             + first.lacks(Feature.PROCESSES).orElseThrow());
   }
 
+  /** Whether several of the backend's nodes can run in one server JVM. */
+  boolean canShareJvm() {
+    return backend instanceof ServerBackend servers
+        ? servers.canShareJvm()
+        : !has(Trait.NEEDS_OWN_JVM);
+  }
+
   /** Returns why the backend cannot run an experiment, or empty if it can. */
   public Optional<String> lacksExperiment(String name) {
     return Optional.ofNullable(backend.unsupportedExperiments().get(name));
@@ -156,9 +163,8 @@ public record BackendSupport(LogBackend backend) {
    * reason and a remedy.
    */
   public Optional<String> lacksFsyncDelay(Topology topology) {
-    if (topology != Topology.PROCESSES) {
-      return Optional.of(
-          "needs a local JVM for each node; set topology=processes or remove the key");
+    if (!topology.hasLocalProcesses()) {
+      return Optional.of("needs local server JVMs; set topology=shared or remove the key");
     }
     // The agent that delays fsyncs must intercept them, and a third-party backend may sync in a way
     // that the agent does not intercept.

@@ -111,7 +111,7 @@ public record Cell(
         replicas,
         flush,
         recordBytes,
-        topology,
+        inEffect(backend, topology),
         inEffect(backend, settings),
         crashes,
         declared(backend, settings));
@@ -139,6 +139,15 @@ public record Cell(
               + ", so that a record can be told from all others, not "
               + recordBytes);
     }
+  }
+
+  /** A backend whose nodes cannot share a JVM keeps a process for each. */
+  private static Topology inEffect(String name, Topology given) {
+    boolean isApart =
+        given == Topology.SHARED
+            && Lab.backends().stream()
+                .anyMatch(one -> one.name().equals(name) && !new BackendSupport(one).canShareJvm());
+    return isApart ? Topology.PROCESSES : given;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.rvi.bench.plan;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param skipsBaselines true if the loads run without baselines; otherwise null
  * @param onlyLatency true if the nodes' idle CPU time and the baselines under jitter are not
  *     measured, because nothing would report them; otherwise null
+ * @param untilDecided the further turns of loads whose p99 is undecided; null for none
+ * @param checksRate true if the trial ends after its warm-up, should the machine be unable to carry
+ *     the rate; otherwise null
  */
 public record LoadScope(
     List<String> cells,
@@ -26,7 +30,17 @@ public record LoadScope(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer highRatePerSecond,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean haltsNodes,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean skipsBaselines,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean onlyLatency) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean onlyLatency,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UntilDecided untilDecided,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean checksRate) {
+
+  /**
+   * Lets the loads of a repetition go on after their planned rounds.
+   *
+   * @param limit the p99 that each load must be known to meet or to miss
+   * @param extraTime the most measured time that all loads together get for that
+   */
+  public record UntilDecided(Duration limit, Duration extraTime) {}
 
   public LoadScope {
     cells = List.copyOf(cells);
@@ -49,6 +63,8 @@ public record LoadScope(
     private @Nullable Boolean haltsNodes;
     private @Nullable Boolean skipsBaselines;
     private @Nullable Boolean onlyLatency;
+    private @Nullable UntilDecided untilDecided;
+    private @Nullable Boolean checksRate;
 
     private Builder(List<String> cells, int repetitions) {
       this.cells = cells;
@@ -80,10 +96,28 @@ public record LoadScope(
       return this;
     }
 
+    public Builder untilDecided(UntilDecided value) {
+      untilDecided = value;
+      return this;
+    }
+
+    public Builder checksRate() {
+      checksRate = true;
+      return this;
+    }
+
     /** Returns the scope. */
     public LoadScope build() {
       return new LoadScope(
-          cells, repetitions, oneJvm, highRatePerSecond, haltsNodes, skipsBaselines, onlyLatency);
+          cells,
+          repetitions,
+          oneJvm,
+          highRatePerSecond,
+          haltsNodes,
+          skipsBaselines,
+          onlyLatency,
+          untilDecided,
+          checksRate);
     }
   }
 }

@@ -45,6 +45,9 @@ public final class Loads {
    */
   private static final int THROUGHPUT_ROUNDS_MAX = 3;
 
+  /** The longest of the {@linkplain #hasShortTurns short turns}. */
+  public static final Duration SHORT_TURN_MAX = Duration.ofSeconds(2);
+
   private Loads() {}
 
   /**
@@ -66,6 +69,16 @@ public final class Loads {
    */
   public static boolean isLong(LoadSpec loadSpec) {
     return loadSpec.ratePerSecond() > RECORDED_RATE_MAX || appends(loadSpec) > RECORDED_APPENDS_MAX;
+  }
+
+  /**
+   * Whether a load's turns are so short that few of them have a garbage collection. Only then can
+   * the pauses of a JVM that all replicas share be kept out of its tail.
+   */
+  public static boolean hasShortTurns(LoadSpec loadSpec) {
+    return loadSpec.rounds() != null
+        && !isLong(loadSpec)
+        && loadSpec.measured().dividedBy(rounds(loadSpec)).compareTo(SHORT_TURN_MAX) <= 0;
   }
 
   /**
@@ -102,6 +115,18 @@ public final class Loads {
   public static LoadSpec forP99(LoadSpec loadSpec) {
     Duration needed = Duration.ofSeconds((long) Math.ceil(P99_APPENDS / loadSpec.ratePerSecond()));
     return withMeasured(loadSpec, Collections.min(List.of(needed, loadSpec.measured())));
+  }
+
+  /** Returns the load spec of a load that took this many rounds, if they are more than planned. */
+  public static LoadSpec extendedTo(LoadSpec loadSpec, int rounds) {
+    int planned = rounds(loadSpec);
+    return rounds <= planned
+        ? loadSpec
+        : loadSpec.toBuilder()
+            .warmUp(loadSpec.warmUp().dividedBy(planned).multipliedBy(rounds))
+            .measured(loadSpec.measured().dividedBy(planned).multipliedBy(rounds))
+            .rounds(rounds)
+            .build();
   }
 
   /** Returns a copy of the load spec with a different rate. */

@@ -333,4 +333,13 @@ public record Rules(int version) {
   public boolean chargesFlushes() {
     return version >= 21;
   }
+
+  /**
+   * Whether all designs take turns, whatever their number of partitions, and under JMH count as
+   * starved together. In earlier versions, designs with several partitions were paired only if they
+   * differed in their backend alone.
+   */
+  public boolean pairsAllDesigns() {
+    return version >= 21;
+  }
 }

@@ -111,6 +111,7 @@ record TableConditions(ReportData data, Summary summary) {
         Stream.of(
             ratios(),
             machine(),
+            serverJvm(),
             minInSync(),
             windows(),
             backgroundFsync(),
@@ -188,6 +189,14 @@ record TableConditions(ReportData data, Summary summary) {
             isSimulated && loaded.stream().anyMatch(one -> one.flush() != Flush.NONE)
                 ? "Latencies with fsync follow from the delays chosen for the disk."
                 : ""));
+  }
+
+  private String serverJvm() {
+    return about(
+        backends(one -> data.meanings().basis(one.figure()).conditions().contains(Basis.SERVER_JVM))
+            .stream(),
+        "Latencies of %s leave out GC pauses, because each backend's nodes shared one"
+            + " JVM, whose pauses stop all replicas at once.");
   }
 
   private String backgroundFsync() {

@@ -12,6 +12,7 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.WorkloadKeys;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.BackendSupport;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.LabZooKeeper;
@@ -274,6 +275,17 @@ public final class PlanDraft {
         .anyMatch(one -> one.key().equals(key) && one.origin().isUsers());
   }
 
+  /** Only the latency experiment shares server JVMs, so the cells of other runs do not claim to. */
+  private Topology topology() {
+    boolean canShare =
+        !config.value(OneJvm.KEY)
+            && Experiments.named(config.value(Experiments.KEY)).stream()
+                .anyMatch(one -> one.keys().contains(OneJvm.KEY));
+    return config.topology() == Topology.SHARED && !canShare
+        ? Topology.PROCESSES
+        : config.topology();
+  }
+
   /** The cell of a point at the smallest record size, with some of its settings overridden. */
   public Cell cell(Grid.Point point, Map<String, String> overrides) {
     Map<String, String> settings = new TreeMap<>(config.settingsOf(point.backend()).given());
@@ -281,13 +293,7 @@ public final class PlanDraft {
     int bytes = config.recordSizes().get(0);
     Cell cell =
         new Cell(
-            point.backend(),
-            point.replicas(),
-            point.flush(),
-            bytes,
-            config.topology(),
-            settings,
-            false);
+            point.backend(), point.replicas(), point.flush(), bytes, topology(), settings, false);
     if (!cell.declaresProtocol()) {
       note(cell.backend() + " declares no protocol: it gets no prediction, baseline or claim");
     }

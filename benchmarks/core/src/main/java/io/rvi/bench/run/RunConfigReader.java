@@ -337,7 +337,7 @@ public final class RunConfigReader implements KeyReader {
       return;
     }
     if (config.value(OneJvm.KEY)) {
-      throw config.refusal(FsyncDelay.KEY, "needs a JVM for each node; set latencyInOneJvm=false");
+      throw config.refusal(FsyncDelay.KEY, "needs server JVMs; set latencyInOneJvm=false");
     }
     for (LogBackend backend : selected(config.grid())) {
       Optional<String> why = new BackendSupport(backend).lacksFsyncDelay(config.topology());

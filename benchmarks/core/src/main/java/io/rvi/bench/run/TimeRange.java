@@ -51,6 +51,11 @@ public record TimeRange(Span all, Span warmUp) {
     return new TimeRange(new Span(STARTS_FAST * seconds, STARTS_SLOW * seconds), Span.ZERO);
   }
 
+  /** The range of work that may be unnecessary. */
+  public static TimeRange upTo(double seconds) {
+    return new TimeRange(new Span(0, seconds), Span.ZERO);
+  }
+
   /** The range of loads on these cells, which typically take this long with their warm-ups. */
   public static TimeRange ofLoads(double seconds, double warmUpSeconds, List<Cell> cells) {
     Estimates.WarmUpPace pace = Estimates.pace(cells);

@@ -13,6 +13,7 @@ import io.rvi.bench.plan.Plan;
 import io.rvi.bench.plan.Step;
 import io.rvi.bench.trial.FindingsLog;
 import io.rvi.bench.trial.TrialContext;
+import io.rvi.bench.trial.TrialProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 /** Runs trials one at a time. A failed trial is recorded as a finding, and the others still run. */
 public final class TrialRunner {
   private final FindingsLog found = new FindingsLog();
-  private final BiFunction<Long, Consumer<String>, TrialContext> contexts;
+  private final BiFunction<Long, TrialProgress, TrialContext> contexts;
   private volatile boolean complete;
 
   /** The arguments are those of {@link TrialContext}. */
@@ -41,8 +42,7 @@ public final class TrialRunner {
   }
 
   /** Runs a trial, reports its phases to {@code phases}, and returns its progress line. */
-  public String run(long planSeed, Trial trial, Consumer<String> phases)
-      throws InterruptedException {
+  public String run(long planSeed, Trial trial, TrialProgress phases) throws InterruptedException {
     long seed = Objects.hash(planSeed, trial.position());
     return trial.task().work().run(contexts.apply(seed, phases));
   }

@@ -8,6 +8,7 @@ import io.rvi.bench.lab.CompilationWatch;
 import io.rvi.bench.lab.DiskSpeed;
 import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.JvmSpec;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.LoadClock;
 import io.rvi.bench.load.Operation;
 import io.rvi.bench.load.WarmUp;
@@ -36,7 +37,7 @@ public final class ClusterWarmUp {
    * Scales the required number of warm-up operations when the nodes share a JVM, because all nodes
    * then count towards the same JIT thresholds.
    */
-  private static final double SHARED_JVM_SCALING = 1 / 3.0;
+  private static final double EMBEDDED_SCALING = 1 / 3.0;
 
   /** The factor on this JVM's JIT thresholds, which decide how soon client code is compiled. */
   private static final double CLIENT_SCALING =
@@ -87,6 +88,9 @@ public final class ClusterWarmUp {
               return compilation.nextMs();
             },
             LoadClock.system());
+    if (cluster.spec().topology() == Topology.SHARED) {
+      warmUp.trustPriming();
+    }
     double nodes = cluster.spec().jvm().thresholdScaling();
     warmUp.scaleThresholds(
         WARM_CLIENTS.contains(cluster.backend().name()) ? nodes : Math.max(nodes, CLIENT_SCALING));
@@ -108,7 +112,7 @@ public final class ClusterWarmUp {
    * client's JVM.
    */
   public void inOneJvm() {
-    warmUp.scaleThresholds(SHARED_JVM_SCALING);
+    warmUp.scaleThresholds(EMBEDDED_SCALING);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.WarmUpLimits;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.CellSettings;
+import io.rvi.bench.plan.Layouts;
 import io.rvi.bench.plan.LoadSpec;
 import io.rvi.bench.plan.Loads;
 import io.rvi.bench.plan.Replication;
@@ -28,6 +29,12 @@ public final class Estimates {
 
   /** The time to run the checks and read the counters before and after one slice of a load. */
   public static final double SLICE_S = 0.05;
+
+  /**
+   * The same in a shared JVM, which has more threads to read, and some of whose slices are
+   * repeated.
+   */
+  public static final double SHARED_SLICE_S = 0.13;
 
   /** The extra observation time for a fault that takes a while to be detected. */
   public static final double UNNOTICED_S = 0.6;
@@ -57,6 +64,8 @@ public final class Estimates {
   private static final WarmUpPace MAJORITY_PACE = new WarmUpPace(45, 14, 45);
   private static final WarmUpPace EXTERNAL_PACE = new WarmUpPace(40, 14, 40);
 
+  private static final double SERVER_JVM_S = 10;
+  private static final double PARTITIONS_SLOWDOWN = 1.5;
   private static final double ONE_JVM_S = 30;
   private static final double MAJORITY_ONE_JVM_S = 60;
 
@@ -149,6 +158,16 @@ public final class Estimates {
     return within(
         loadSpec.warmUpLimits(),
         Replication.of(cell) == Replication.MAJORITY ? MAJORITY_ONE_JVM_S : ONE_JVM_S);
+  }
+
+  /**
+   * The time to warm up the client and one server JVM, however many nodes share it. Each design of
+   * several partitions has a cluster of its own, whose idle work slows the compilers down.
+   */
+  public static double warmUpInServerJvm(LoadSpec loadSpec, Cell cell) {
+    double seconds = SERVER_JVM_S + 2 * pace(cell).typicalS();
+    boolean isSpread = Layouts.of(loadSpec).partitions() > 1;
+    return within(loadSpec.warmUpLimits(), (isSpread ? PARTITIONS_SLOWDOWN : 1) * seconds);
   }
 
   /** The time to warm up an already warm cluster for another load. */

@@ -58,7 +58,7 @@ final class EventWatch {
     collectorMs += ownNs / NS_PER_MS;
     pauses.add(new JvmPauses(JvmPauses.HARNESS, ownNs, ownNs, ownNs));
     for (Map.Entry<NodeId, Long> log : logOffsets.entrySet()) {
-      pauses.add(JvmPauses.of(log.getKey().toString(), newLines(log)));
+      pauses.add(JvmPauses.of(NodeHosts.processName(cluster, log.getKey()), newLines(log)));
     }
     pauses.removeIf(one -> one.stoppedNs() == 0);
     Optional<PageCache> before = cache;

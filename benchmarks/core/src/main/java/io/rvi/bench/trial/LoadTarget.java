@@ -4,6 +4,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.finding.TrialException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -13,12 +14,8 @@ import org.jspecify.annotations.Nullable;
  * order in which they are declared.
  */
 public interface LoadTarget extends PairedGroup.Member {
-  /**
-   * Starts and warms up a set of targets, and then measures their latency in rounds. Each round
-   * runs one slice (a short part) of every load.
-   */
-  static void measureLatency(
-      PairedGroup<LoadTarget> set, int number, int rounds, Consumer<String> phases)
+  /** Starts a set of targets, and warms them up until their latency is steady. */
+  static void warmUp(PairedGroup<LoadTarget> set, int number, Consumer<String> phases)
       throws InterruptedException {
     set.each(
         LoadTarget::warmsBesideOthers,
@@ -28,6 +25,11 @@ public interface LoadTarget extends PairedGroup.Member {
         });
     phases.accept("waiting for steady latency");
     set.each(LoadTarget::settlesBesideOthers, LoadTarget::settle);
+  }
+
+  /** Measures warm targets in rounds. Each round runs one slice (a short part) of every load. */
+  static void measureLatency(PairedGroup<LoadTarget> set, int rounds, Consumer<String> phases)
+      throws InterruptedException {
     set.each(LoadTarget::level);
     phases.accept("measuring latency");
     set.inRounds(rounds, LoadTarget::latencySlices);
@@ -70,6 +72,9 @@ public interface LoadTarget extends PairedGroup.Member {
    */
   default void settle() throws StartException, TrialException, IOException, InterruptedException {}
 
+  /** Lowers a rate until the CPUs carry each of the target's loads. */
+  default void limit(CarriedRate rate) throws TrialException, IOException, InterruptedException {}
+
   /**
    * Waits until the target's replicas are in sync, and moves its leaders back. Called before the
    * slices and before the bursts (short loads at full speed), because any target's warm-up can
@@ -81,6 +86,11 @@ public interface LoadTarget extends PairedGroup.Member {
    * Returns one task for each of the target's latency loads. Each run of a task measures one slice.
    */
   List<StepWork> latencySlices();
+
+  /** Returns those of {@link #latencySlices} whose p99 is still undecided against a limit. */
+  default List<StepWork> undecidedSlices(Duration limit) {
+    return List.of();
+  }
 
   /** Starts an idle period. No target is under load until {@link #endIdle}. */
   default void beginIdle() throws IOException {}

@@ -2,8 +2,10 @@ package io.rvi.bench.trial;
 
 import io.rvi.api.LogException;
 import io.rvi.bench.analysis.LoadFigures;
+import io.rvi.bench.analysis.TailOfTurns;
 import io.rvi.bench.finding.LoadFinding;
 import io.rvi.bench.finding.RawFiles;
+import io.rvi.bench.finding.Slices;
 import io.rvi.bench.finding.TrialException;
 import io.rvi.bench.history.RetentionPolicy;
 import io.rvi.bench.lab.Cluster;
@@ -64,6 +66,7 @@ public final class LoadTrial implements AutoCloseable {
   private static final int BURST_ROUND_TRIPS = 8;
   private static final int BURST_WAITS = 4;
 
+  private static final Duration PROBE = Duration.ofMillis(500);
   private static final int OWN_QUANTILES = 200;
   private static final double PERCENT = 100;
 
@@ -215,6 +218,25 @@ public final class LoadTrial implements AutoCloseable {
         IntStream.range(0, OWN_QUANTILES)
             .mapToObj(i -> response.getValueAtPercentile(PERCENT * (i + 0.5) / OWN_QUANTILES))
             .toList();
+  }
+
+  /** Runs the open loop at any rate for a moment, and returns the highest pressure on any CPUs. */
+  public double pressureAt(int ratePerSecond) throws IOException, InterruptedException {
+    WarmUpLoad load =
+        WarmUpLoad.openLoop(
+            asked, Loads.arrivals(Loads.withRate(loadSpec, ratePerSecond), 0), deadline);
+    LoadWatch watch = new LoadWatch(cluster, clients.topic(), false);
+    watch.beforeFirstRound();
+    watch.start();
+    WarmUpLoad.Sample sample = load.driver().run(PROBE);
+    watch.count(watch.end(), sample.operations());
+    return watch.medianPressure();
+  }
+
+  /** Whether further rounds could still change how the p99 stands to a limit. */
+  public boolean isUndecided(Duration limit) {
+    List<Slices.Slice> turns = open.turns();
+    return !isRefused() && !turns.isEmpty() && !TailOfTurns.isKnown(turns, limit);
   }
 
   /** Runs one round of the open loop, unless the backend has refused an earlier one. */

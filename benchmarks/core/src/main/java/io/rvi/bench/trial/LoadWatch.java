@@ -3,6 +3,7 @@ package io.rvi.bench.trial;
 import com.sun.management.OperatingSystemMXBean;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
+import io.rvi.bench.finding.CpuDemand;
 import io.rvi.bench.finding.JvmPauses;
 import io.rvi.bench.finding.LoadConditions;
 import io.rvi.bench.finding.ProcessorUse;
@@ -12,6 +13,7 @@ import io.rvi.bench.host.LocalHost;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.NodeHosts;
 import io.rvi.bench.lab.PauseLog;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.SenderCost;
 import io.rvi.bench.os.CpuQuota;
 import io.rvi.bench.os.CpuTicks;
@@ -51,6 +53,7 @@ final class LoadWatch {
   private final Map<String, Host> hosts = new LinkedHashMap<>();
   private final Map<String, ThreadTimes> threads = new LinkedHashMap<>();
   private final Map<String, ProcessorUse> uses = new LinkedHashMap<>();
+  private final List<Double> pressures = new ArrayList<>();
   private @Nullable Long epochBefore;
   private @Nullable Long epochAfter;
 
@@ -88,13 +91,15 @@ final class LoadWatch {
     epochBefore = description.map(LoadWatch::epochs).orElse(null);
     hosts.put(JvmPauses.HARNESS, new LocalHost());
     processes.put(JvmPauses.HARNESS, () -> ThreadTimes.of(ProcessHandle.current().pid()));
-    for (NodeId node : description.map(Topics::replicas).orElse(cluster.nodes())) {
+    List<NodeId> replicas = description.map(Topics::replicas).orElse(cluster.nodes());
+    for (NodeId node : NodeHosts.onePerProcess(cluster, replicas)) {
       Host host = NodeHosts.of(cluster, node);
+      String process = NodeHosts.processName(cluster, node);
       NodeHosts.pid(cluster, node)
           .ifPresent(
               pid -> {
-                hosts.put(node.toString(), host);
-                processes.put(node.toString(), () -> host.threadTimes(pid));
+                hosts.put(process, host);
+                processes.put(process, () -> host.threadTimes(pid));
                 // A server that is not a JVM has no pause log.
                 if (host.size(PauseLog.of(cluster, node)) >= 0) {
                   pauseLogs.put(node, "");
@@ -129,7 +134,8 @@ final class LoadWatch {
       CpuTicks ticks,
       long throttled,
       long collectorMs,
-      Map<String, ThreadTimes> threads) {}
+      Map<String, ThreadTimes> threads,
+      Map<NodeId, String> pauseLogs) {}
 
   /**
    * Samples the counters at the end of a round. Call it as soon as the round has ended, so that the
@@ -139,13 +145,29 @@ final class LoadWatch {
     long atNs = System.nanoTime();
     long endCpuNs = processorNs();
     CpuTicks endTicks = CpuTicks.now();
+    Map<NodeId, String> logs = new TreeMap<>();
+    for (Map.Entry<NodeId, Long> offset : logOffsets.entrySet()) {
+      logs.put(offset.getKey(), part(offset.getKey(), offset.getValue()));
+    }
     return new End(
         atNs,
         endCpuNs,
         endTicks,
         CpuQuota.now().throttledPeriods(),
         EventWatch.collectorMs(),
-        look());
+        look(),
+        logs);
+  }
+
+  /**
+   * Whether the nodes share a JVM, and a garbage collection stopped them all during a round. One in
+   * this JVM counts too, because it stops all their links.
+   */
+  boolean pausedAll(End end) {
+    return cluster.spec().topology() == Topology.SHARED
+        && (end.collectorMs() > startCollectorMs
+            || end.pauseLogs().values().stream()
+                .anyMatch(log -> JvmPauses.of(JvmPauses.SHARED, log).collectorNs() > 0));
   }
 
   private Map<String, ThreadTimes> look() {
@@ -196,23 +218,34 @@ final class LoadWatch {
     collectorNs += (end.collectorMs() - startCollectorMs) * NS_PER_MS;
     // For the harness, also pass the CPU time of the whole process. The sender thread has ended by
     // now, so its time is missing from the per-thread times.
+    List<ProcessorUse> round = new ArrayList<>();
     for (String name : processes.keySet()) {
-      addCpuTime(name, end.threads().get(name), name.equals(JvmPauses.HARNESS) ? roundCpuNs : 0);
+      addCpuTime(name, end.threads().get(name), name.equals(JvmPauses.HARNESS) ? roundCpuNs : 0)
+          .ifPresent(round::add);
     }
-    for (Map.Entry<NodeId, Long> offset : logOffsets.entrySet()) {
-      NodeId node = offset.getKey();
-      pauseLogs.merge(node, part(node, offset.getValue()), String::concat);
-    }
+    long stolenNs = end.ticks().since(startTicks).stolen() * CpuDemand.TICK_NS;
+    pressures.add(
+        CpuDemand.of(round, machines(), stolenNs, end.atNs() - startNs).stream()
+            .mapToDouble(CpuDemand::pressure)
+            .max()
+            .orElse(0));
+    end.pauseLogs().forEach((node, log) -> pauseLogs.merge(node, log, String::concat));
     epochAfter = describe().map(LoadWatch::epochs).orElse(null);
+  }
+
+  /** The median over the rounds of the highest pressure on any machine's CPUs. */
+  double medianPressure() {
+    return pressures.stream().sorted().skip(pressures.size() / 2).findFirst().orElse(0.0);
   }
 
   /** Sums up the rounds, and keeps each replica's pause log as a raw file. */
   LoadConditions conditions(SenderCost sender, Place place) throws IOException {
     List<JvmPauses> jvms = new ArrayList<>();
     for (Map.Entry<NodeId, String> log : pauseLogs.entrySet()) {
+      String process = NodeHosts.processName(cluster, log.getKey());
       Files.writeString(
-          place.file(log.getKey() + ".gc.log"), log.getValue(), StandardCharsets.ISO_8859_1);
-      jvms.add(JvmPauses.of(log.getKey().toString(), log.getValue()));
+          place.file(process + ".gc.log"), log.getValue(), StandardCharsets.ISO_8859_1);
+      jvms.add(JvmPauses.of(process, log.getValue()));
     }
     return conditions(sender, jvms);
   }
@@ -238,11 +271,16 @@ final class LoadWatch {
                 ticks.stolenShare(),
                 0,
                 new LoadConditions.Ticks(
-                    ticks.stolen(), ticks.busy(), throttled, CpuQuota.now().cores())));
+                    ticks.stolen(), ticks.busy(), throttled, CpuQuota.now().cores()),
+                medianPressure()));
   }
 
   /** Groups the hosts by kernel, because hosts that share a kernel compete for its CPUs. */
   private List<LoadConditions.Machine> machines() {
+    if (!cluster.spec().topology().isRemote()) {
+      int cores = Runtime.getRuntime().availableProcessors();
+      return List.of(new LoadConditions.Machine(List.copyOf(hosts.keySet()), cores));
+    }
     Map<Host.Kernel, List<String>> byKernel = new LinkedHashMap<>();
     hosts.forEach(
         (process, host) ->
@@ -252,21 +290,20 @@ final class LoadWatch {
         .toList();
   }
 
-  private void addCpuTime(String process, @Nullable ThreadTimes now, long atLeastNs) {
+  private Optional<ProcessorUse> addCpuTime(
+      String process, @Nullable ThreadTimes now, long atLeastNs) {
     ThreadTimes before = threads.get(process);
 
     if (before == null || now == null) {
       isCpuTimeComplete = false;
-      return;
+      return Optional.empty();
     }
     ThreadTimes.Spent spent = now.since(before);
     ProcessorUse sum = uses.getOrDefault(process, new ProcessorUse(process, 0, 0));
+    long ranNs = Math.max(atLeastNs, spent.ranNs());
     uses.put(
-        process,
-        new ProcessorUse(
-            process,
-            sum.ranNs() + Math.max(atLeastNs, spent.ranNs()),
-            sum.waitedNs() + spent.waitedNs()));
+        process, new ProcessorUse(process, sum.ranNs() + ranNs, sum.waitedNs() + spent.waitedNs()));
+    return Optional.of(new ProcessorUse(process, ranNs, spent.waitedNs()));
   }
 
   /**

@@ -52,10 +52,12 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
       if (spec.topology() == Topology.EMBEDDED) {
         return new Need(spec.nodes(), JvmSpec.EMBEDDED_NODE_BYTES, 0, true);
       }
+      // A shared JVM's heap is that of all these nodes together.
+      int heapMiB = spec.jvm().heapMiB() / (spec.topology() == Topology.SHARED ? spec.nodes() : 1);
       boolean hasService = cell.declaration().zooKeeper() || cell.has(Cell.Trait.CONTROLLERS);
       return new Need(
           spec.nodes(),
-          ownEstimate(cell).orElse(((long) spec.jvm().heapMiB() << 20) + BESIDE_HEAP_BYTES),
+          ownEstimate(cell).orElse(((long) heapMiB << 20) + BESIDE_HEAP_BYTES),
           hasService ? SERVICE_BYTES * spec.services().zooKeeperServers() : 0,
           false);
     }

@@ -2,6 +2,7 @@ package io.rvi.bench.trial;
 
 import io.rvi.api.LogException;
 import io.rvi.bench.finding.LoadFinding;
+import io.rvi.bench.finding.Slices;
 import io.rvi.bench.finding.TrialException;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.load.Operation;
@@ -11,6 +12,7 @@ import io.rvi.bench.plan.CellSettings;
 import io.rvi.bench.plan.LoadSpec;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +62,11 @@ sealed interface OpenLoad permits RecordedLoad, LongLoad {
 
   /** Runs the next round. */
   void round() throws TrialException, IOException, InterruptedException;
+
+  /** Summarizes each round so far. A load that keeps no single times has none. */
+  default List<Slices.Slice> turns() {
+    return List.of();
+  }
 
   /** The number of operations sent in all rounds, including repeated ones. */
   long sent();

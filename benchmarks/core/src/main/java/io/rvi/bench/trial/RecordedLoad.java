@@ -4,6 +4,8 @@ import io.rvi.api.LogException;
 import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.bundle.Timeline;
 import io.rvi.bench.finding.LoadFinding;
+import io.rvi.bench.finding.SliceMarks;
+import io.rvi.bench.finding.Slices;
 import io.rvi.bench.finding.TrialException;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadClock;
@@ -31,12 +33,15 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open loop that keeps a time for every operation. If a replica drops out of a round, the round
- * is repeated a limited number of times.
+ * An open loop that keeps a time for every operation. If a replica drops out of a round, or a JVM
+ * that all replicas share collects garbage, the round is repeated a limited number of times.
  */
 final class RecordedLoad implements OpenLoad {
   /** The limit on the appends in flight, expressed in seconds of load at the offered rate. */
   private static final int BEHIND_MAX_S = 5;
+
+  /** A collection empties the young generation, so the next attempt rarely has one. */
+  private static final int PAUSED_ATTEMPTS_MAX = 3;
 
   private final Setup setup;
   private final LoadSpec loadSpec;
@@ -48,6 +53,7 @@ final class RecordedLoad implements OpenLoad {
   private final @Nullable TimelineRecorder timeline;
 
   private final List<Round> rounds = new CopyOnWriteArrayList<>();
+  private final List<Slices.Slice> turns = new ArrayList<>();
   private volatile long startEpochMs;
   private volatile Optional<LogException> refusal = Optional.empty();
   private long sent;
@@ -99,12 +105,21 @@ final class RecordedLoad implements OpenLoad {
 
   @Override
   public void round() throws TrialException, IOException, InterruptedException {
-    for (int before = rounds.size(); rounds.size() == before; ) {
-      sent += attemptRound().size();
+    for (int before = rounds.size(), attempt = 1; rounds.size() == before; attempt++) {
+      sent += attemptRound(attempt < PAUSED_ATTEMPTS_MAX).size();
     }
   }
 
-  private OperationLog attemptRound() throws TrialException, IOException, InterruptedException {
+  @Override
+  public List<Slices.Slice> turns() {
+    for (Round round : rounds.subList(turns.size(), rounds.size())) {
+      turns.addAll(SliceMarks.parts(round.appends(), 1));
+    }
+    return List.copyOf(turns);
+  }
+
+  private OperationLog attemptRound(boolean repeatsIfPaused)
+      throws TrialException, IOException, InterruptedException {
     clients.awaitConsumers(setup.deadline());
     if (rounds.isEmpty()) {
       watch.beforeFirstRound();
@@ -139,7 +154,9 @@ final class RecordedLoad implements OpenLoad {
       boolean counts =
           refusal.isPresent()
               || round.counts().of(Outcome.COMMITTED) < round.intended()
-              || !audit.repeats(dropouts);
+              || !(dropouts.isEmpty()
+                  ? repeatsIfPaused && watch.pausedAll(end)
+                  : audit.repeats(dropouts));
       if (counts) {
         watch.count(end, round.operations().size() - unwatched);
         firstError = firstError.or(running.loop()::firstError);
@@ -242,9 +259,11 @@ final class RecordedLoad implements OpenLoad {
   private LoadFinding store(List<Round> done, Storage storage, LoadWatch.@Nullable Place pauseLogs)
       throws IOException {
     Rounds all = new Rounds(done.stream().map(Round::appends).toList());
-    LoadResult load = all.joined(plan(loadSpec.warmUp(), loadSpec.measured()));
+    LoadSpec whole = Loads.extendedTo(loadSpec, done.size());
+    LoadResult load = all.joined(plan(whole.warmUp(), whole.measured()));
     new LoadFiles(load, startEpochMs).write(storage.files(), storage.name(), List.of());
-    if (timeline != null) {
+    // The timeline's intervals cover only the planned rounds.
+    if (timeline != null && done.size() <= Loads.rounds(loadSpec)) {
       Files.writeString(
           storage.files().file(storage.name() + Timeline.EXTENSION),
           RunFiles.writeCompact(timeline.of(load, refused(done.get(done.size() - 1), load))));

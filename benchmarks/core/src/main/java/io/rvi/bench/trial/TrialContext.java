@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -21,7 +20,6 @@ import java.util.function.UnaryOperator;
  *
  * @param work an existing directory on the file system of the nodes' data
  * @param tuning applies the run's JVM and service settings to a cluster
- * @param phases receives the name of each new phase of a long trial, for progress lines
  */
 public record TrialContext(
     Lab lab,
@@ -30,7 +28,7 @@ public record TrialContext(
     RawFiles raw,
     long seed,
     FindingsLog found,
-    Consumer<String> phases) {
+    TrialProgress phases) {
   /** Returns the spec of the cluster to start for a cell. */
   public ClusterSpec spec(Cell cell) {
     return tuning.apply(CellCluster.spec(cell));

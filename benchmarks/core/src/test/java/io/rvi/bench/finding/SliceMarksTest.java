@@ -210,7 +210,7 @@ final class SliceMarksTest {
       long stolen, long busy, long throttled, double shareOfAll, boolean isStarved) {
     LoadConditions.Steal steal =
         new LoadConditions.Steal(
-            shareOfAll, 0, new LoadConditions.Ticks(stolen, busy, throttled, null));
+            shareOfAll, 0, new LoadConditions.Ticks(stolen, busy, throttled, null), null);
     LoadConditions seen =
         new LoadConditions(1_000, true, null, null, 0L, List.of(), null, 64, null, steal);
 

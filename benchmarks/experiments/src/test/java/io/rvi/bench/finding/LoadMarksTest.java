@@ -96,7 +96,7 @@ final class LoadMarksTest {
   @ParameterizedTest
   @CsvSource({"0.05, false", "0.051, true"})
   void shouldMarkLatencyWhenTheHypervisorTookTheCpus(double share, boolean isStarved) {
-    LoadConditions.Steal steal = new LoadConditions.Steal(share, 3, null);
+    LoadConditions.Steal steal = new LoadConditions.Steal(share, 3, null, null);
     LoadFinding load =
         SampleLoads.load(
             0,

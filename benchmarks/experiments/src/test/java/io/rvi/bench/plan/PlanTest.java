@@ -130,7 +130,8 @@ class PlanTest {
   void shouldHaltNodesIfThePlanSaysSoAndInOlderPlansOfBrief(
       String name, int rules, @Nullable Boolean stored, boolean halts) {
     Cell cell = new Cell("isr", 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), true);
-    LoadScope load = new LoadScope(List.of(cell.name()), 1, true, null, stored, null, null);
+    LoadScope load =
+        new LoadScope(List.of(cell.name()), 1, true, null, stored, null, null, null, null);
 
     Duration second = Duration.ofSeconds(1);
     LoadSpec withoutLosses =

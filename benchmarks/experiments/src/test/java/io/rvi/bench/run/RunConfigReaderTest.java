@@ -259,7 +259,7 @@ final class RunConfigReaderTest {
           ratePerSecond=1.5          | ratePerSecond      | a whole number
           flush=fsync                | flush              | one of none, group, each
           flushReplicas=4            | flushReplicas      | must be among replicas
-          topology=cloud             | topology           | embedded, processes, hosts
+          topology=cloud             | topology           | embedded, shared, processes, hosts
           preset=fast                | preset             | smoke, quick
           isr.min.insync=2           | isr.min.insync     | did you mean isr.min.insync.replicas?
           raft.min.insync.replicas=1 | raft.min.insync    | did you mean isr.min.insync.replicas?

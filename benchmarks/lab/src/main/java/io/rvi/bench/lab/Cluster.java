@@ -57,6 +57,9 @@ public final class Cluster implements AutoCloseable {
    */
   private final @Nullable Cluster host;
 
+  /** Stays empty unless the topology is {@link Topology#SHARED}. */
+  private final SharedJvm sharedJvm;
+
   // startAll sets the next three fields before the cluster is handed to any other code.
   private final Map<NodeId, ServerSlot> nodes = new ConcurrentSkipListMap<>();
   private final Map<NodeId, Endpoint> endpoints = new ConcurrentSkipListMap<>();
@@ -91,7 +94,12 @@ public final class Cluster implements AutoCloseable {
     this.wires = new ClusterNetwork(spec, directory, placement);
     this.host = host;
     Launcher own = Launcher.of(spec, directory, classArchive, placement, wires);
-    this.launcher = host == null ? own : new GuestLauncher(host, own);
+    this.sharedJvm = host == null ? new SharedJvm() : host.sharedJvm;
+    if (spec.topology() == Topology.SHARED) {
+      this.launcher = new SharedLauncher(sharedJvm, (ProcessLauncher) own);
+    } else {
+      this.launcher = host == null ? own : new GuestLauncher(host, own);
+    }
     this.external =
         backend instanceof ServerBackend servers
             ? new ExternalServers(servers, spec, settings, name, placement, wires)
@@ -310,7 +318,14 @@ public final class Cluster implements AutoCloseable {
    * file.
    */
   public Path logFile(NodeId node) {
-    return host == null ? place(node).directory().resolve(node + ".log") : host.logFile(node);
+    String file = processName(node) + ".log";
+    // A cluster in a shared JVM may have more nodes than its host.
+    NodeId there = spec.topology() == Topology.SHARED ? new NodeId(1) : node;
+    return host == null ? place(node).directory().resolve(file) : host.logFile(there);
+  }
+
+  String processName(NodeId node) {
+    return spec.topology() == Topology.SHARED ? SharedJvm.NAME : node.toString();
   }
 
   /** Returns the last 256 KiB of {@link #logFile} from the node's host, if the file exists. */

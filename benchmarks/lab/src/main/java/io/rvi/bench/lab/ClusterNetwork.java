@@ -33,7 +33,8 @@ final class ClusterNetwork implements AutoCloseable {
 
   /** Rejects a wiring that the cluster's topology does not support. */
   void requirePossible() throws StartException {
-    if (namespaces != null && spec.topology() == Topology.EMBEDDED) {
+    if (namespaces != null
+        && (spec.topology() == Topology.EMBEDDED || spec.topology() == Topology.SHARED)) {
       throw new StartException(
           StartException.Kind.CONFIGURATION,
           "wiring namespaces needs topology processes: a process is in one namespace",

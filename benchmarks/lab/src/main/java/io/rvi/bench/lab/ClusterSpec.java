@@ -74,6 +74,12 @@ public record ClusterSpec(
         backend, nodes, Topology.EMBEDDED, settings, services, jvm, wiring, volumes);
   }
 
+  /** Returns a copy whose nodes share one server JVM, with the heap of this many nodes. */
+  public ClusterSpec sharingJvm(int heaps) {
+    return new ClusterSpec(
+        backend, nodes, Topology.SHARED, settings, services, jvm.sharedBy(heaps), wiring, volumes);
+  }
+
   /** Returns a copy with the collector for measuring latency. */
   public ClusterSpec withShortPauses() {
     return withJvm(jvm.withShortPauses());

@@ -27,7 +27,7 @@ public final class CompilationWatch {
    */
   public long nextMs() {
     long most = advance("client", ownTotalMs());
-    for (NodeId node : cluster.nodes()) {
+    for (NodeId node : NodeHosts.onePerProcess(cluster, cluster.nodes())) {
       Optional<String> totalMs = cluster.slot(node).running().askJvm(ServerLine.COMPILATION);
       if (totalMs.isPresent()) {
         most = Math.max(most, advance(node.toString(), Long.parseLong(totalMs.get())));

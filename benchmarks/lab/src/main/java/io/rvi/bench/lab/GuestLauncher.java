@@ -17,11 +17,15 @@ record GuestLauncher(Cluster host, Launcher own) implements Launcher {
   public Server node(LogBackend backend, NodeSpec spec) throws StartException {
     Server server = host.slot(spec.id()).running();
     String json = ServerJson.MAPPER.writeValueAsString(NodeFile.of(backend, spec));
-    String failure = server.askJvm(ServerLine.ADD_NODE + " " + json).orElseThrow();
-    if (!failure.isEmpty()) {
-      throw new StartException(StartException.Kind.MACHINE, spec.id() + ": " + failure, null);
-    }
+    addNode(server, spec.id().toString(), json);
     return server;
+  }
+
+  static void addNode(Server jvm, String node, String description) throws StartException {
+    String failure = jvm.askJvm(ServerLine.ADD_NODE + " " + description).orElseThrow();
+    if (!failure.isEmpty()) {
+      throw new StartException(StartException.Kind.MACHINE, node + ": " + failure, null);
+    }
   }
 
   @Override

@@ -20,7 +20,7 @@ public final class Heaps {
     if (cluster.spec().topology() == Topology.EMBEDDED) {
       System.gc();
     }
-    for (NodeId node : cluster.nodes()) {
+    for (NodeId node : NodeHosts.onePerProcess(cluster, cluster.nodes())) {
       if (cluster.slot(node).pid().isPresent()) {
         var unused = cluster.slot(node).running().askJvm(ServerLine.COLLECT);
       }

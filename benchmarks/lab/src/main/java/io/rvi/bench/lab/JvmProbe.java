@@ -8,8 +8,12 @@ import java.io.PrintStream;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Runs another program's main class while answering {@link ServerLine} requests on a background
@@ -24,17 +28,50 @@ public final class JvmProbe {
   public static void main(String[] arguments) throws ReflectiveOperationException {
     PrintStream responses = System.out;
     System.setOut(System.err);
-    Thread probe = new Thread(() -> respond(responses), "rvi-probe");
+    Method main = Class.forName(arguments[0]).getMethod("main", String[].class);
+    Thread probe = new Thread(() -> respond(responses, main), "rvi-probe");
     probe.setDaemon(true);
     probe.start();
-    Method main = Class.forName(arguments[0]).getMethod("main", String[].class);
     main.invoke(null, (Object) Arrays.copyOfRange(arguments, 1, arguments.length));
   }
 
-  private static void respond(PrintStream responses) {
+  /** Joins a program's arguments into one line, whatever characters they have. */
+  static String encode(List<String> arguments) {
+    return arguments.stream()
+        .map(argument -> URLEncoder.encode(argument, StandardCharsets.UTF_8))
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Calls the main method again. Its failure ends the JVM, as that of the first call does. */
+  private static void addNode(Method main, String[] request) {
+    String[] arguments =
+        Arrays.stream(request, 1, request.length)
+            .map(argument -> URLDecoder.decode(argument, StandardCharsets.UTF_8))
+            .toArray(String[]::new);
+    Thread node =
+        new Thread(
+            () -> {
+              try {
+                main.invoke(null, (Object) arguments);
+              } catch (ReflectiveOperationException e) {
+                e.printStackTrace();
+                Runtime.getRuntime().halt(1);
+              }
+            },
+            "rvi-node");
+    node.setDaemon(false);
+    node.start();
+  }
+
+  private static void respond(PrintStream responses, Method main) {
     try (BufferedReader requests =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-      for (String request = requests.readLine(); request != null; request = requests.readLine()) {
+      for (String line = requests.readLine(); line != null; line = requests.readLine()) {
+        String[] words = line.split(" ", -1);
+        String request = words[0];
+        if (request.equals(ServerLine.ADD_NODE)) {
+          addNode(main, words);
+        }
         if (request.equals(ServerLine.COLLECT)) {
           System.gc();
         }
@@ -44,8 +81,9 @@ public final class JvmProbe {
         }
         CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         long compilationMs = compiler == null ? 0 : compiler.getTotalCompilationTime();
+        String text = request.equals(ServerLine.COMPILATION) ? Long.toString(compilationMs) : "";
         responses.println(
-            "{\"event\":\"" + request + "\",\"kind\":\"\",\"text\":\"" + compilationMs + "\"}");
+            "{\"event\":\"" + request + "\",\"kind\":\"\",\"text\":\"" + text + "\"}");
         responses.flush();
       }
     } catch (IOException e) {

@@ -34,6 +34,12 @@ public record JvmSpec(int heapMiB, List<String> flags) {
   private static final int LARGE_REGIONS_FROM_MIB = 128;
   private static final int LARGE_REGIONS_TO_MIB = 8 << 10;
 
+  /**
+   * The largest young generation of a shared JVM. Collecting it takes well under the default
+   * failure detection time, even if most of it survives.
+   */
+  private static final int SHARED_YOUNG_MAX_MIB = 512;
+
   public JvmSpec {
     flags = List.copyOf(flags);
     if (heapMiB < 32) {
@@ -74,6 +80,16 @@ public record JvmSpec(int heapMiB, List<String> flags) {
       changed.addAll(at, List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=10", "-XX:+AlwaysPreTouch"));
     }
     return new JvmSpec(heapMiB, changed);
+  }
+
+  /**
+   * Returns a copy for a JVM that this many nodes share. A turn in which it collects garbage is
+   * repeated, so its young generation is fixed at a size that makes collections rare, not short.
+   */
+  JvmSpec sharedBy(int nodes) {
+    List<String> changed = new ArrayList<>(flags);
+    changed.add("-Xmn" + Math.min(SHARED_YOUNG_MAX_MIB, nodes * heapMiB / 2) + "m");
+    return new JvmSpec(nodes * heapMiB, changed);
   }
 
   /** Returns a copy with the JIT's compilation thresholds multiplied by a factor. */

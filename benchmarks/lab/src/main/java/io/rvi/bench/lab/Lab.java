@@ -177,15 +177,18 @@ public final class Lab implements AutoCloseable {
    * Starts a cluster whose nodes run in another cluster's JVMs, so that one warm-up serves both.
    * Both clusters are affected if either is closed, or if a fault hits a shared process.
    *
-   * @param host a cluster with the same backend and node count, whose nodes run in rvi's server
-   *     processes on this machine
+   * @param host a cluster with the same backend and topology. Unless its nodes share one JVM, it
+   *     must have the same node count, and run them in rvi's server processes on this machine
    */
   public Cluster startBeside(Cluster host, ClusterSpec spec) throws StartException {
-    if (host.isExternal()
-        || host.spec().topology() != Topology.PROCESSES
-        || spec.topology() != Topology.PROCESSES
-        || !spec.backend().equals(host.spec().backend())
-        || spec.nodes() != host.spec().nodes()) {
+    boolean hasRoom =
+        spec.topology() == Topology.SHARED
+            || (spec.topology() == Topology.PROCESSES
+                && !host.isExternal()
+                && spec.nodes() == host.spec().nodes());
+    if (!hasRoom
+        || spec.topology() != host.spec().topology()
+        || !spec.backend().equals(host.spec().backend())) {
       throw new IllegalArgumentException("the JVMs of " + host.name() + " cannot run " + spec);
     }
     return start(spec, host);
@@ -197,6 +200,12 @@ public final class Lab implements AutoCloseable {
     spec.services().external().ifPresent(PrivateText::addEnsemble);
     Settings settings = Settings.resolve(backend.settings(), spec.settings());
     if (backend instanceof ServerBackend servers) {
+      if (spec.topology() == Topology.SHARED && !servers.canShareJvm()) {
+        throw new StartException(
+            StartException.Kind.CONFIGURATION,
+            "the nodes of " + backend.name() + " cannot share a JVM; use topology processes",
+            null);
+      }
       var unused = servers.install(settings);
     }
     Cluster cluster;

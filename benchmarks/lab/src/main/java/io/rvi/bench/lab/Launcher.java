@@ -20,7 +20,7 @@ interface Launcher extends AutoCloseable {
       ClusterNetwork wires) {
     return switch (spec.topology()) {
       case EMBEDDED -> new EmbeddedLauncher();
-      case PROCESSES ->
+      case SHARED, PROCESSES ->
           new ProcessLauncher(
               directory, spec.jvm(), classArchive, disk(spec, placement), wires::entering);
       case HOSTS, KUBERNETES -> new RemoteLauncher(placement, spec.jvm());

@@ -12,6 +12,8 @@ public final class PauseLog {
    * node has no such file.
    */
   public static Path of(Cluster cluster, NodeId node) {
-    return cluster.logFile(node).resolveSibling(node + ProcessLauncher.GC_LOG_SUFFIX);
+    return cluster
+        .logFile(node)
+        .resolveSibling(cluster.processName(node) + ProcessLauncher.GC_LOG_SUFFIX);
   }
 }

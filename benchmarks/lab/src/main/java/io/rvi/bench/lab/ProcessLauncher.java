@@ -101,7 +101,11 @@ public final class ProcessLauncher implements Launcher, HostLauncher {
 
   @Override
   public Server startNode(NodeFile spec) throws StartException {
-    return launch("n" + spec.id(), jvm, "node", ServerJson.MAPPER.writeValueAsString(spec));
+    return startNode("n" + spec.id(), spec);
+  }
+
+  ProcessServer startNode(String name, NodeFile spec) throws StartException {
+    return launch(name, jvm, "node", ServerJson.MAPPER.writeValueAsString(spec));
   }
 
   @Override
@@ -126,16 +130,45 @@ public final class ProcessLauncher implements Launcher, HostLauncher {
 
   @Override
   public Server external(ServerId id, ServerLaunch launch, Path dataDir) throws StartException {
+    prepare(id, launch, dataDir);
+    return new ExternalServer(
+        startExternal(id.toString(), id, launch), launch.server() instanceof Program.Jvm);
+  }
+
+  /** Writes a server's files, and formats its data directory if that is empty. */
+  void prepare(ServerId id, ServerLaunch launch, Path dataDir) throws StartException {
     String name = id.toString();
-    JvmSpec flags = id.role() == ServerId.Role.NODE ? jvm : COORDINATOR_JVM;
+    write(name, launch.files());
     if (launch.format().isPresent() && isEmpty(dataDir)) {
       ProcessBuilder format = builder(name, COORDINATOR_JVM, launch.format().get());
-      var unused = launch(name, format, launch.files(), ProcessServer::awaitSuccess);
+      var unused = launch(name, format, ProcessServer::awaitSuccess);
     }
-    ProcessBuilder server = builder(name, flags, launch.server());
-    return new ExternalServer(
-        launch(name, server, launch.files(), process -> process.awaitOpen(launch.ready())),
-        launch.server() instanceof Program.Jvm);
+  }
+
+  ProcessServer startExternal(String name, ServerId id, ServerLaunch launch) throws StartException {
+    JvmSpec flags = id.role() == ServerId.Role.NODE ? jvm : COORDINATOR_JVM;
+    return launch(
+        name, builder(name, flags, launch.server()), process -> process.awaitOpen(launch.ready()));
+  }
+
+  /** Holds the lock, so that no file appears after the cluster has been closed. */
+  private synchronized void write(String name, Map<Path, String> files) throws StartException {
+    refuseWhenClosed(name);
+    try {
+      for (Map.Entry<Path, String> file : files.entrySet()) {
+        Files.createDirectories(Objects.requireNonNull(file.getKey().getParent()));
+        Files.writeString(file.getKey(), file.getValue());
+      }
+    } catch (IOException e) {
+      throw cannotStart(name, e);
+    }
+  }
+
+  private StartException cannotStart(String name, IOException cause) {
+    return new StartException(
+        StartException.Kind.MACHINE,
+        "cannot start a process for " + name + " in " + directory + ": " + cause.getMessage(),
+        cause);
   }
 
   private static boolean isEmpty(Path dataDir) throws StartException {
@@ -184,7 +217,7 @@ public final class ProcessLauncher implements Launcher, HostLauncher {
     }
   }
 
-  private Server launch(String name, JvmSpec flags, String command, String spec)
+  private ProcessServer launch(String name, JvmSpec flags, String command, String spec)
       throws StartException {
     Path file = directory.resolve(name + ".json");
     List<String> line = options(name, flags);
@@ -195,16 +228,16 @@ public final class ProcessLauncher implements Launcher, HostLauncher {
     line.add("-cp");
     line.add(ManagementFactory.getRuntimeMXBean().getClassPath());
     line.addAll(List.of(ServerProcess.class.getName(), command, file.toString()));
-    return launch(name, ChildJvm.builder(line), Map.of(file, spec), ProcessServer::awaitReady);
+    write(name, Map.of(file, spec));
+    return launch(name, ChildJvm.builder(line), ProcessServer::awaitReady);
   }
 
-  private ProcessServer launch(
-      String name, ProcessBuilder builder, Map<Path, String> files, Readiness readiness)
+  private ProcessServer launch(String name, ProcessBuilder builder, Readiness readiness)
       throws StartException {
     ProcessServer server;
     synchronized (this) {
       refuseWhenClosed(name);
-      server = spawn(name, builder, files);
+      server = spawn(name, builder);
       living.add(server);
     }
     try {
@@ -227,15 +260,10 @@ public final class ProcessLauncher implements Launcher, HostLauncher {
     return directory.resolve(name + ".log");
   }
 
-  private ProcessServer spawn(String name, ProcessBuilder builder, Map<Path, String> files)
-      throws StartException {
+  private ProcessServer spawn(String name, ProcessBuilder builder) throws StartException {
     try {
       // ZooKeeper starts first, so the cluster's directory may not exist yet.
       Files.createDirectories(directory.resolve("tmp"));
-      for (Map.Entry<Path, String> file : files.entrySet()) {
-        Files.createDirectories(Objects.requireNonNull(file.getKey().getParent()));
-        Files.writeString(file.getKey(), file.getValue());
-      }
       builder.command().addAll(0, entering.apply(name));
       Process process =
           builder.redirectError(ProcessBuilder.Redirect.appendTo(log(name).toFile())).start();
@@ -252,10 +280,7 @@ public final class ProcessLauncher implements Launcher, HostLauncher {
             forget(ended);
           });
     } catch (IOException e) {
-      throw new StartException(
-          StartException.Kind.MACHINE,
-          "cannot start a process for " + name + " in " + directory + ": " + e.getMessage(),
-          e);
+      throw cannotStart(name, e);
     }
   }
 

@@ -31,9 +31,9 @@ record ServerLine(String event, String kind, String text) {
   public static final String SIMULATED_DISK = "simulated-disk";
 
   /**
-   * Requests a node of another cluster next to the running ones. The request name is followed by a
-   * space and a {@link NodeFile} as JSON. The response's text is empty, or says why the node did
-   * not start.
+   * Requests a further node next to the running ones. The request name is followed by a space and a
+   * {@link NodeFile} as JSON or, for another program, its {@linkplain JvmProbe#encode arguments}.
+   * The response's text is empty, or says why the node did not start.
    */
   public static final String ADD_NODE = "add-node";
 

@@ -7,6 +7,12 @@ public enum Topology {
    * not published measurements.
    */
   EMBEDDED,
+  /**
+   * The nodes share one JVM on this host, which compiles their code only once. Services have their
+   * own JVMs, and clients run in this one. A single node cannot be stopped, killed or paused, so
+   * the harness uses {@link #PROCESSES} for everything but latency loads.
+   */
+  SHARED,
   /** Each node and ZooKeeper server has its own JVM on this host. Clients run in this JVM. */
   PROCESSES,
   /**
@@ -20,5 +26,10 @@ public enum Topology {
   /** Whether the servers run on other machines than the clients. */
   public boolean isRemote() {
     return this == HOSTS || this == KUBERNETES;
+  }
+
+  /** Whether the servers run in other processes than the clients, but on the same machine. */
+  public boolean hasLocalProcesses() {
+    return this == SHARED || this == PROCESSES;
   }
 }

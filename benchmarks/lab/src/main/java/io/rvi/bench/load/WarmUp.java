@@ -44,6 +44,7 @@ public final class WarmUp {
   private long elapsedMs;
   private int emptyWindows;
   private boolean countsOnly;
+  private boolean trustsPriming;
 
   // Whether priming failed to reach a steady state. Later loads may then look steady even though
   // the JVMs are still cold.
@@ -67,7 +68,15 @@ public final class WarmUp {
    * @return the curve so far, including earlier loads
    */
   public WarmUpCurve apply(WarmUpLoad load) throws InterruptedException {
-    boolean steady = run(load, limits.max().toMillis());
+    int first = windows.size();
+    boolean isJudgedAlone = trustsPriming && !cold;
+    boolean steady =
+        isJudgedAlone
+            ? run(
+                load,
+                limits.max().toMillis(),
+                () -> SteadyState.isReached(windows.subList(first, windows.size()), 0))
+            : run(load, limits.max().toMillis());
     return new WarmUpCurve(windows, steady && !cold);
   }
 
@@ -85,6 +94,15 @@ public final class WarmUp {
   public void prime(WarmUpLoad load, WarmUpLoad closedLoop) throws InterruptedException {
     double share = limits.min().equals(limits.max()) ? PRIMING_SHARE : 1;
     cold = !run(load.primedBy(closedLoop), Math.round(share * limits.max().toMillis()));
+  }
+
+  /**
+   * Judges the load after a steady priming by its own windows alone, so that a long priming does
+   * not lengthen it too. This suits one server JVM, whose compiler does not wait for other nodes'
+   * CPUs.
+   */
+  public void trustPriming() {
+    trustsPriming = true;
   }
 
   /** Whether the JVMs have run enough operations to get their code compiled. */

@@ -164,6 +164,16 @@ final class WarmUpTest {
   }
 
   @Test
+  void shouldWatchTheMeasuredLoadBrieflyAfterAPrimingThatItTrusts() throws InterruptedException {
+    operationsPerWindow = 300;
+    WarmUp warmUp = warmUp(AUTOMATIC, i -> 0);
+    warmUp.trustPriming();
+
+    assertThat(warmUp.apply(load(1, i -> 1)).seconds()).isEqualTo(200);
+    assertThat(warmUp.apply(load(1, i -> 1)).seconds()).isEqualTo(208);
+  }
+
+  @Test
   void shouldGiveUpOnALogThatCommitsNothing() throws InterruptedException {
     WarmUpCurve curve = warmUp(AUTOMATIC, i -> 0).apply(load(1, i -> 0));
 

@@ -1,6 +1,7 @@
 package io.rvi.bench.cli.jmh;
 
 import io.rvi.bench.experiment.jmh.Combination;
+import io.rvi.bench.experiment.latency.LatencyExperiment;
 import io.rvi.bench.jmh.AppendLatency;
 import io.rvi.bench.jmh.AppendThroughput;
 import io.rvi.bench.jmh.Failover;
@@ -13,6 +14,7 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.WarmUpLimits;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.LoadSpec;
+import io.rvi.bench.plan.Loads;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.plan.Repetitions;
 import io.rvi.bench.plan.Step;
@@ -131,11 +133,20 @@ final class CombinationPlanner {
             new Workload.Layout(number("partitions"), number("producers"), number("consumers")));
     InterleavedPlan.Load load =
         new InterleavedPlan.Load(
-            number("ratePerSecond"), number("seconds"), appends, options.linkDelay());
+            number("ratePerSecond"),
+            number("seconds"),
+            appends,
+            options.linkDelay(),
+            InterleavedPlan.untilDecided(options.p99Limit(), number(ShortestLoads.EXTRA)),
+            Boolean.parseBoolean(combination.params().get(LatencyExperiment.BASELINE.key())),
+            /* checksRate= */ false);
     Plan plan = InterleavedPlan.of(cells, load, number("warmUpSeconds"), 1);
     List<Trial> trials = Trial.of(plan);
+    double extraS =
+        load.untilDecided().map(one -> Estimates.seconds(one.extraTime())).orElse(0.0)
+            * (1 + Estimates.SHARED_SLICE_S * Loads.rounds(plan.loadSpec()) / load.seconds());
     return planned(
-        Trial.range(trials, LOWERED_WARM_UP_SHARE).times(iterations()),
+        Trial.range(trials, LOWERED_WARM_UP_SHARE).plus(TimeRange.upTo(extraS)).times(iterations()),
         trials.stream()
             .filter(trial -> trial.step() instanceof Step.LoadStep)
             .flatMap(

@@ -131,11 +131,16 @@ final class JmhBundle {
       session.abandon(reason);
       return true;
     }
+    discard();
+    return false;
+  }
+
+  /** Removes a bundle in which nothing was measured. */
+  void discard() throws IOException {
     try (Stream<Path> files = Files.walk(directory())) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }
     }
-    return false;
   }
 }

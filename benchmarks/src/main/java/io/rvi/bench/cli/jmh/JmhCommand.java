@@ -4,6 +4,7 @@ import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.Problems;
 import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.terminal.Terminal;
+import io.rvi.bench.trial.OverloadException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.Main;
 import org.openjdk.jmh.runner.ProfilersFailedException;
@@ -199,10 +201,27 @@ public final class JmhCommand {
     ForkJvm jvm = options.getJvm().hasValue() ? ForkJvm.of(options.getJvm().get()) : null;
     JmhPaths.checkLock();
     Preflight.install(options);
+    try {
+      return measure(planned, warnings, preview.announcement(), jvm);
+    } catch (OverloadException overload) {
+      PlannedCommand lower = Preflight.lower(planned, overload);
+      List<String> all =
+          Stream.concat(warnings.stream(), lower.tableWarnings().stream()).distinct().toList();
+      warn(overload.getMessage() + "; starting again at that rate");
+      return measure(lower, all, List.of(JmhPreview.duration(lower)), jvm);
+    }
+  }
+
+  private int measure(
+      PlannedCommand planned,
+      List<String> warnings,
+      List<String> announcement,
+      @Nullable ForkJvm jvm)
+      throws RunnerException, IOException, StartException, InterruptedException {
     JmhSession session = new JmhSession(terminal, launcher, planned, warnings);
     OptionAdvice.warnings(planned).forEach(session::warn);
-    if (!options.isSilent()) {
-      preview.announcement().forEach(terminal::say);
+    if (!planned.options().isSilent()) {
+      announcement.forEach(terminal::say);
     }
     return writesBundle() ? session.runWithBundle(jvm, version) : session.run();
   }

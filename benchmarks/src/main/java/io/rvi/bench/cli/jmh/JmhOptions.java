@@ -82,6 +82,8 @@ final class JmhOptions extends CommandLineOptions {
   private JmhIterations iterations = JmhIterations.NONE;
   private boolean hasFile;
   private boolean failsOnFirstError;
+  private boolean isLengthChosen;
+  private boolean isRateLowered;
 
   /**
    * The configured settings that do not take effect as written. The field is transient because only
@@ -187,10 +189,7 @@ final class JmhOptions extends CommandLineOptions {
     home = UserPaths.home(environment);
     hasFile = file != null;
     output = writesBundle ? parameters.output().toString() : "";
-    forkKeys = parameters.forkKeys();
-    places =
-        places.withKeys(
-            forkKeys.stream().collect(Collectors.toMap(Assignment::key, Assignment::text)));
+    setForkKeys(parameters.forkKeys());
     deviations = parameters.deviations();
     advice = parameters::advice;
     configured.putAll(parameters.values());
@@ -297,6 +296,42 @@ final class JmhOptions extends CommandLineOptions {
   /** Replaces a parameter's values by some of them. */
   void narrow(String name, List<String> values) {
     configured.put(name, values);
+  }
+
+  /** Whether the user has said how long each load is measured. */
+  boolean hasOwnLength() {
+    return !isLengthChosen && getParameter(ShortestLoads.SECONDS).hasValue();
+  }
+
+  void chooseLength(int seconds) {
+    narrow(ShortestLoads.SECONDS, List.of(Integer.toString(seconds)));
+    isLengthChosen = true;
+  }
+
+  /** Replaces the rate, and drops the p99 limit with the time for deciding it. */
+  void lowerRate(int ratePerSecond) {
+    narrow(DefaultBenchmarks.RATE, List.of(Integer.toString(ratePerSecond)));
+    if (getParameter(ShortestLoads.EXTRA).hasValue()) {
+      narrow(ShortestLoads.EXTRA, List.of("0"));
+    }
+    setForkKeys(
+        forkKeys.stream().filter(one -> !one.key().equals(RunKeys.P99_LIMIT.key())).toList());
+    isRateLowered = true;
+  }
+
+  boolean isRateLowered() {
+    return isRateLowered;
+  }
+
+  /** Says whether the first fork checks that the CPUs carry its rate. */
+  void checkRate(boolean isOn) {
+    places = places.withRateCheck(isOn);
+  }
+
+  private void setForkKeys(List<Assignment> keys) {
+    forkKeys = keys;
+    places =
+        places.withKeys(keys.stream().collect(Collectors.toMap(Assignment::key, Assignment::text)));
   }
 
   /** Records that the command measures less than was asked for, or with unequal settings. */

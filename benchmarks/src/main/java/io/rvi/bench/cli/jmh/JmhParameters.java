@@ -17,6 +17,7 @@ import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.Problems;
 import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.WorkloadKeys;
+import io.rvi.bench.experiment.latency.LatencyExperiment;
 import io.rvi.bench.experiment.outage.OutageExperiment;
 import io.rvi.bench.host.FsyncDelay;
 import io.rvi.bench.lab.Topology;
@@ -129,6 +130,7 @@ public final class JmhParameters {
     map("flush", RunKeys.FLUSH, JmhParameters::texts);
     if (request.benchmarks().stream().anyMatch(one -> one.parameters().contains("deployments"))) {
       map("deployments", FlushChoices.KEY, choices -> choices);
+      map(LatencyExperiment.BASELINE.key(), LatencyExperiment.BASELINE, on -> texts(List.of(on)));
     }
     map("recordBytes", RunKeys.RECORD_BYTES, JmhParameters::texts);
     map("topology", RunKeys.TOPOLOGY, topology -> texts(List.of(topology)));

@@ -47,6 +47,7 @@ final class JmhPreview {
     } else if (obstacles.isEmpty()) {
       lines.add("Its results can be cited if it ends as VALID.");
     }
+    lines.addAll(untilDecided());
     lines.addAll(shorterLoads());
     if (!obstacles.isEmpty()) {
       if (planned.selection().entries().stream()
@@ -77,10 +78,25 @@ final class JmhPreview {
   /** Returns what a command prints before its first fork: its duration, and a quicker command. */
   List<String> announcement() throws IOException {
     List<String> lines = new ArrayList<>();
-    lines.add("Expected duration: " + planned.agenda().range().explained());
+    lines.add(duration(planned));
     List<String> shorter = shorterLoads();
     lines.addAll(shorter.isEmpty() ? firstLook() : shorter);
     return lines;
+  }
+
+  static String duration(PlannedCommand planned) {
+    return "Expected duration: " + planned.agenda().range().explained();
+  }
+
+  private List<String> untilDecided() {
+    return combinations.stream()
+        .filter(one -> options.p99Limit().isPresent() && one.number(ShortestLoads.EXTRA) > 0)
+        .map(
+            one ->
+                "Each fork measures each design for %d s, and spends up to %d s more on those whose p99 is undecided."
+                    .formatted(one.number(ShortestLoads.SECONDS), one.number(ShortestLoads.EXTRA)))
+        .distinct()
+        .toList();
   }
 
   private List<String> firstLook() throws IOException {
@@ -182,7 +198,10 @@ final class JmhPreview {
   private void checkTopology() {
     if (combinations.stream().anyMatch(one -> one.cells().get(0).topology() == Topology.EMBEDDED)) {
       obstacles.add("its nodes share one JVM");
-      remedies.add(ArgumentEdit.ofParameter("topology", "processes"));
+      remedies.add(
+          ArgumentEdit.ofParameter(
+              "topology",
+              combinations.stream().anyMatch(Combination::isPaired) ? "shared" : "processes"));
     }
   }
 

@@ -5,7 +5,6 @@ import io.rvi.bench.bundle.Json;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.experiment.jmh.ForkFigures;
 import io.rvi.bench.experiment.jmh.JmhResults;
-import io.rvi.bench.jmh.ForkNews;
 import io.rvi.bench.jmh.StandIns;
 import io.rvi.bench.terminal.RunProgress;
 import io.rvi.bench.terminal.Terminal;
@@ -45,13 +44,9 @@ final class JmhProgress implements AutoCloseable {
     return news.file();
   }
 
-  private void hear(ForkNews heard) {
-    if (heard instanceof ForkNews.TimeLeft left) {
-      schedule.endsAt(System.nanoTime() + left.time().toNanos());
-      progress.expect(schedule.times());
-    } else if (heard instanceof ForkNews.Announcement announcement && replacesLog) {
-      progress.say(announcement.text());
-    }
+  private void hear(Duration left) {
+    schedule.endsAt(System.nanoTime() + left.toNanos());
+    progress.expect(schedule.times());
   }
 
   /** Records the start of a fork, which ends the one before it. */

@@ -23,6 +23,7 @@ import io.rvi.bench.run.LinkOverhead;
 import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.terminal.Terminal;
 import io.rvi.bench.trial.LostRecordsException;
+import io.rvi.bench.trial.OverloadException;
 import io.rvi.bench.verify.RunVerdict;
 import io.rvi.spi.StartException;
 import java.io.ByteArrayOutputStream;
@@ -144,6 +145,7 @@ final class JmhSession {
     // file.
     losses.toFile().deleteOnExit();
     options.noteLossesIn(losses);
+    options.checkRate(planned.mayLowerRate());
     options.passOn(OwnDelay.eachWay());
     boolean hidesLog = bundle != null && terminal.isInteractive() && !options.needsOwnOutput();
     PrintStream log = openLog(hidesLog);
@@ -157,6 +159,14 @@ final class JmhSession {
       } catch (RunnerException | StartException | InterruptedException | RuntimeException e) {
         if (!interruption.claim()) {
           return ExitCode.INTERRUPTED;
+        }
+        Optional<OverloadException> overload = OverloadException.in(e);
+        if (overload.isPresent()) {
+          var unused = forks.stop();
+          if (bundle != null) {
+            bundle.discard();
+          }
+          throw overload.get();
         }
         Losses lost = ForkFiles.losses(losses);
         keep(shared.results(forks.stop()), lost, "it failed: " + JmhCommand.cause(e));

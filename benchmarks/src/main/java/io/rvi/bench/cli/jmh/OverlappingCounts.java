@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.rvi.bench.bundle.Json;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.experiment.jmh.JmhResults;
+import io.rvi.bench.figure.Problem;
 import io.rvi.bench.figure.Severity;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.run.Agenda;
@@ -33,8 +34,9 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
  * Runs the failure trials of the {@link DefaultBenchmarks} several at a time, each in its own fork.
  *
  * <p>These trials time nothing, and other work cannot make them count a crash as survived, or as
- * fatal while the survivors answer slowly. It can still make a trial fail or give up. A trial that
- * ends in any way but the predicted one is therefore repeated alone, unless it lost records.
+ * fatal while the survivors answer slowly. It can still make a trial fail or give up. Such a trial
+ * is repeated alone. One that lost records or contradicts the protocol stands, because repeating
+ * only surprises would favour the theory.
  */
 final class OverlappingCounts {
   /** With more, starting JVMs would delay the others' heartbeats by a failure detection time. */
@@ -173,6 +175,8 @@ final class OverlappingCounts {
 
   static boolean stands(RunVerdict verdict) {
     return verdict.problems().isEmpty()
-        || verdict.problems().stream().anyMatch(problem -> problem.severity() == Severity.UNSAFE);
+        || verdict.problems().stream()
+            .map(Problem::severity)
+            .anyMatch(one -> one == Severity.UNSAFE || one == Severity.CONTRADICTED);
   }
 }

@@ -5,6 +5,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.config.KeyNames;
 import io.rvi.bench.config.UserPaths;
 import io.rvi.bench.config.WorkloadKeys;
+import io.rvi.bench.experiment.latency.LatencyExperiment;
 import io.rvi.bench.jmh.ForkCells;
 import io.rvi.bench.jmh.JmhWarmUp;
 import io.rvi.bench.lab.ClusterSpec;
@@ -47,9 +48,10 @@ final class ParameterValues {
       case "readBytes" -> value.size(1);
       case "ratePerSecond" -> value.number(SettingType.INT, 1, (int) Arrivals.RATE_MAX);
       case "depth", "filled" -> value.atLeast(1, SettingType.INT);
+      case "latencyBaseline" -> LatencyExperiment.BASELINE.normalize(text);
       case "lossRecords" -> value.atLeast(0, SettingType.INT);
       case "seconds" -> value.atLeast(1, time("s"));
-      case "floorSeconds", "warmUpMaxSeconds" -> value.atLeast(0, time("s"));
+      case "extraSeconds", "floorSeconds", "warmUpMaxSeconds" -> value.atLeast(0, time("s"));
       case "warmUpSeconds" -> value.atLeast(JmhWarmUp.AUTOMATIC, time("s"));
       case "resumeMaxMs" -> value.atLeast(1, time("ms"));
       case "flush" ->

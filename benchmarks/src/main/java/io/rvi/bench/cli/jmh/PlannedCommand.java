@@ -4,9 +4,10 @@ import io.rvi.bench.cli.jmh.CombinationPlanner.ColdWarmUp;
 import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.jmh.BenchmarkSkips;
 import io.rvi.bench.jmh.FailuresTolerated;
+import io.rvi.bench.jmh.JmhWarmUp;
 import io.rvi.bench.lab.JvmSpec;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.Loads;
 import io.rvi.bench.run.Agenda;
 import io.rvi.bench.run.Skip;
 import io.rvi.bench.run.UnequalSettings;
@@ -87,7 +88,7 @@ record PlannedCommand(
       return 0;
     }
     return one.measuredCells().stream()
-        .filter(cell -> cell.topology() == Topology.PROCESSES && !cell.has(Cell.Trait.EXTERNAL))
+        .filter(cell -> cell.topology().hasLocalProcesses() && !cell.has(Cell.Trait.EXTERNAL))
         .mapToInt(cell -> one.forks() * cell.replicas())
         .sum();
   }
@@ -103,6 +104,25 @@ record PlannedCommand(
 
   List<Cell> cells() {
     return combinations().stream().flatMap(one -> one.cells().stream()).toList();
+  }
+
+  /**
+   * Whether the command may start again at a lower rate. That needs one rate for all latencies,
+   * JVMs that are warm enough to show what it costs, and a first fork that can end the command.
+   */
+  boolean mayLowerRate() {
+    List<Combination> loads =
+        combinations().stream().filter(one -> !DefaultBenchmarks.isCount(options, one)).toList();
+    int rate = loads.get(0).number(DefaultBenchmarks.RATE);
+    return !options.isRateLowered()
+        && options.shouldFailOnError().get()
+        && rate <= Loads.RECORDED_RATE_MAX
+        && loads.stream()
+            .allMatch(
+                one ->
+                    one.isPaired()
+                        && one.number(DefaultBenchmarks.RATE) == rate
+                        && one.number("warmUpSeconds") == JmhWarmUp.AUTOMATIC);
   }
 
   /** Whether any warm-up is too short. If so, the command's latencies and rates cannot be cited. */

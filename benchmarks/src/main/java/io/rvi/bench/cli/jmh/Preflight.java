@@ -23,6 +23,7 @@ import io.rvi.bench.remote.HostSpec;
 import io.rvi.bench.run.FewerReplicas;
 import io.rvi.bench.run.HostRoles;
 import io.rvi.bench.run.Skip;
+import io.rvi.bench.trial.OverloadException;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.LogBackend;
@@ -39,6 +40,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -89,6 +91,7 @@ final class Preflight {
     preflight.checkClusters();
     preflight.checkWorkload();
     preflight.problems.throwIfAny();
+    preflight.chooseBaselines();
     preflight.chooseLength();
     PlannedCommand planned = PlannedCommand.of(options, selection);
     preflight.checkPlan(planned);
@@ -219,20 +222,47 @@ final class Preflight {
     }
   }
 
-  private void chooseLength() {
-    if (options.isDefault()) {
-      List<Combination> paired =
-          selection.entries().stream()
-              .flatMap(entry -> Combinations.of(options, entry).stream())
-              .filter(Combination::isPaired)
-              .toList();
-      ShortestLoads.seconds(options, paired)
-          .ifPresent(seconds -> options.narrow(ShortestLoads.SECONDS, List.of("" + seconds)));
+  /** The default table shows no baseline, and they would take as long as the designs. */
+  private void chooseBaselines() {
+    String key = LatencyExperiment.BASELINE.key();
+    if (options.isDefault() && !options.getParameter(key).hasValue()) {
+      options.narrow(key, List.of("false"));
     }
   }
 
+  private void chooseLength() {
+    if (!options.isDefault() || options.hasOwnLength()) {
+      return;
+    }
+    List<Combination> paired =
+        selection.entries().stream()
+            .flatMap(entry -> Combinations.of(options, entry).stream())
+            .filter(Combination::isPaired)
+            .toList();
+    ShortestLoads.seconds(options, paired).ifPresent(options::chooseLength);
+    if (options.p99Limit().isPresent() && !options.getParameter(ShortestLoads.EXTRA).hasValue()) {
+      options.narrow(ShortestLoads.EXTRA, List.of("" + ShortestLoads.EXTRA_SECONDS));
+    }
+  }
+
+  /**
+   * Plans a command again at the rate that the CPUs carry. A p99 at that rate says nothing about
+   * the limit, so the limit is dropped.
+   */
+  static PlannedCommand lower(PlannedCommand planned, OverloadException overload) {
+    JmhOptions options = planned.options();
+    options.warnInTable(
+        overload.getMessage()
+            + ", so all designs were measured at that rate"
+            + (options.p99Limit().isPresent() ? ", and the p99 limit is not judged" : "")
+            + "; use more cores for the full rate");
+    options.lowerRate(overload.carriedPerSecond());
+    new Preflight(options, planned.selection()).chooseLength();
+    return PlannedCommand.of(options, planned.selection());
+  }
+
   private void embedIfNeeded() {
-    if (!List.copyOf(values("topology")).equals(List.of("processes"))) {
+    if (!Set.of("shared", "processes").containsAll(values("topology"))) {
       return;
     }
     List<String> names =

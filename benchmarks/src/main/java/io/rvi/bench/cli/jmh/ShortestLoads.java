@@ -13,12 +13,16 @@ import java.util.stream.IntStream;
 /** Finds the shortest loads of {@code LatencyByReplicas} that have enough appends for a p99. */
 final class ShortestLoads {
   static final String SECONDS = "seconds";
+  static final String EXTRA = "extraSeconds";
+
+  /** The time that a fork may add for undecided p99s, unless the user has chosen a length. */
+  static final int EXTRA_SECONDS = 60;
 
   /** Four seconds give each load eight turns, so that one disturbed turn moves no median. */
   private static final int SECONDS_MIN = 4;
 
-  /** Fewer forks measure for longer, so that a load's time in all forks stays about the same. */
-  private static final int TOTAL_SECONDS_MIN = 18;
+  /** The time of a load in all forks. It gives the turns that the interval of a p99 needs. */
+  private static final int TOTAL_SECONDS_MIN = 20;
 
   /** At one append a second, two forks of this length have a p99. */
   private static final int SECONDS_MAX = 1500;
@@ -30,7 +34,7 @@ final class ShortestLoads {
 
   /** Returns empty if the user has chosen a length, or if no load of 25 minutes is enough. */
   static OptionalInt seconds(JmhOptions options, List<Combination> paired) {
-    if (options.getParameter(SECONDS).hasValue()) {
+    if (options.hasOwnLength()) {
       return OptionalInt.empty();
     }
     boolean isPooled = poolsForks(options);
@@ -39,7 +43,7 @@ final class ShortestLoads {
         .findFirst();
   }
 
-  /** The fewest forks whose times may be cited. Only a bundle has the periods of each fork. */
+  /** The fewest forks whose times may be cited. Only a bundle has the turns of each fork. */
   static int forksNeeded(JmhOptions options) {
     return poolsForks(options) ? Combination.pairedForksNeeded() : CitingRule.MEASUREMENTS_MIN;
   }

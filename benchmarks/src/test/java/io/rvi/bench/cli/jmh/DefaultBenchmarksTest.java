@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.jmh.Combination;
 import io.rvi.bench.figure.Severity;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.run.RunInputs;
+import io.rvi.bench.trial.OverloadException;
 import io.rvi.bench.verify.RunVerdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans commands that name no benchmark, and checks which keys the others refuse. */
 final class DefaultBenchmarksTest {
@@ -133,12 +135,11 @@ final class DefaultBenchmarksTest {
   @ParameterizedTest
   @CsvSource({
     "DEGRADED, DEGRADED, false",
-    "CONTRADICTED, CONTRADICTED, false",
+    "CONTRADICTED, CONTRADICTED, true",
     "INVALID, INVALID, false",
-    "CONTRADICTED, UNSAFE, true"
+    "INVALID, UNSAFE, true"
   })
-  void shouldRepeatAnUnexpectedTrialAloneUnlessItLostRecords(
-      Severity first, Severity second, boolean stands) {
+  void shouldRepeatOnlyATrialThatFoundNothing(Severity first, Severity second, boolean stands) {
     RunVerdict verdict = new RunVerdict();
     assertThat(OverlappingCounts.stands(verdict)).isTrue();
 
@@ -167,7 +168,7 @@ final class DefaultBenchmarksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', true, 2, 10", "ratePerSecond: 2000, true, 2, 9", "'', false, 5, 20"})
+  @CsvSource({"'', true, 2, 10", "ratePerSecond: 2000, true, 2, 10", "'', false, 5, 20"})
   void shouldWarmUpOnlyAsManyForksAsACitationNeeds(
       String yaml, boolean writesBundle, int forks, int seconds) throws Exception {
     assertThat(plan(yaml, "-foe true", writesBundle).combinations())
@@ -199,6 +200,44 @@ final class DefaultBenchmarksTest {
     assertThat(stored.files().get(RunFiles.COMMAND))
         .startsWith("./rvi jmh -p ")
         .contains("-p fsyncDelay=1ms -p p99=15ms -p roundTrip=1.5ms");
+  }
+
+  @Test
+  void shouldPlanAgainAtTheRateThatTheCpusCarryAndJudgeNoLimit() throws Exception {
+    PlannedCommand asked = plan("ratePerSecond: 1000;p99: 20ms;replicas: 3", "-foe true");
+    assertThat(asked.mayLowerRate()).isTrue();
+    assertThat(asked.combinations().get(0).params())
+        .containsAllEntriesOf(Map.of("seconds", "10", "extraSeconds", "60"));
+    Exception fromJmh = new Exception();
+    fromJmh.addSuppressed(new OverloadException(1000, 50));
+
+    PlannedCommand lower =
+        Preflight.lower(asked, OverloadException.in(new Exception(fromJmh)).orElseThrow());
+
+    assertThat(lower.combinations().get(0).params())
+        .containsAllEntriesOf(Map.of("ratePerSecond", "50", "seconds", "30", "extraSeconds", "0"));
+    assertThat(lower.options().p99Limit()).isEmpty();
+    assertThat(lower.mayLowerRate()).isFalse();
+    assertThat(lower.tableWarnings())
+        .singleElement()
+        .asString()
+        .contains("cannot carry 1000 appends/s", "only 50", "limit is not judged");
+    assertThat(new JmhSettings(lower, null).stored().files().get(RunFiles.COMMAND))
+        .contains("-p ratePerSecond=50")
+        .doesNotContain("p99");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-p ratePerSecond=100,1000",
+        "-p warmUpSeconds=5",
+        "-foe false",
+        "LatencyByReplicas Failover",
+        "OpenLoopLatency"
+      })
+  void shouldKeepTheRateIfANewStartWouldNotDo(String line) throws Exception {
+    assertThat(plan("", line).mayLowerRate()).isFalse();
   }
 
   @Test

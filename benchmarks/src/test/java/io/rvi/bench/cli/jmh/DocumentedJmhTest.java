@@ -79,7 +79,19 @@ final class DocumentedJmhTest {
     plan.findValues("params").forEach(one -> ((ObjectNode) one).remove(Combination.DEPLOYMENTS));
     // The published bundle predates these parameters, and ran with their defaults.
     Map<String, String> added =
-        Map.of("partitions", "1", "producers", "1", "consumers", "0", "arrivals", "constant");
+        Map.of(
+            "partitions",
+            "1",
+            "producers",
+            "1",
+            "consumers",
+            "0",
+            "arrivals",
+            "constant",
+            "extraSeconds",
+            "0",
+            "latencyBaseline",
+            "true");
     for (JsonNode params : plan.findValues("params")) {
       added.forEach(
           (name, usual) -> {

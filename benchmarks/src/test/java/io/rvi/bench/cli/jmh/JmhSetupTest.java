@@ -80,7 +80,8 @@ final class JmhSetupTest {
     Plan plan =
         InterleavedPlan.of(
             cells,
-            new InterleavedPlan.Load(rate, seconds, Workload.APPENDS, Optional.empty()),
+            new InterleavedPlan.Load(
+                rate, seconds, Workload.APPENDS, Optional.empty(), Optional.empty(), true, false),
             JmhWarmUp.AUTOMATIC,
             1);
 

@@ -1,6 +1,7 @@
 package io.rvi.bench.predict;
 
 import io.rvi.bench.analysis.FigureIndex;
+import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.bundle.Bundle;
 import io.rvi.bench.bundle.BundleException;
 import io.rvi.bench.bundle.Json;
@@ -9,7 +10,6 @@ import io.rvi.bench.bundle.RecordedParity;
 import io.rvi.bench.bundle.RecordedSettings;
 import io.rvi.bench.bundle.RunFiles;
 import io.rvi.bench.figure.Figure;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Plan;
@@ -33,11 +33,16 @@ final class JmhOverheads {
   static Optional<LatencyModel> fit(Bundle bundle, Plan plan, RecordedParity parity)
       throws BundleException {
     FigureIndex figures = new FigureIndex(bundle.figures());
+    // A design is listed once for each topology in which a benchmark ran it.
     List<Cell> cells =
-        plan.extras().stream()
-            .map(Plan.Extra::cell)
-            .distinct()
-            .filter(cell -> cell.topology() == Topology.PROCESSES)
+        Groups.by(
+                plan.extras().stream()
+                    .map(Plan.Extra::cell)
+                    .filter(cell -> cell.topology().hasLocalProcesses())
+                    .toList(),
+                Cell::name)
+            .stream()
+            .map(alike -> alike.get(0))
             .filter(cell -> measured(figures, cell, "p50").isPresent())
             .toList();
     JsonNode stored = Json.parse(bundle.read(RecordedEnvironment.PATH)).path("calibration");

@@ -44,7 +44,7 @@ public record LatencyModel(Bundle bundle, double ratePerSecond, List<Overhead> o
    * bundle is valid.
    *
    * @return the model, or empty if the bundle has no suitable median and p99. They must come from
-   *     appends to one partition, with each node in its own process and no added link delay.
+   *     appends to one partition, with the nodes outside the client's JVM and no added link delay.
    */
   public static Optional<LatencyModel> fit(Bundle bundle) throws BundleException {
     if (!bundle.isComplete() || !bundle.has(RunFiles.TABLE)) {

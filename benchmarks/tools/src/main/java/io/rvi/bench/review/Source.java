@@ -2,6 +2,7 @@ package io.rvi.bench.review;
 
 import io.rvi.bench.bundle.RecordedEnvironment;
 import io.rvi.bench.bundle.RecordedSettings;
+import io.rvi.bench.figure.Basis;
 import io.rvi.bench.figure.CitedFigure;
 import io.rvi.bench.figure.Citing;
 import io.rvi.bench.figure.DecisionTable;
@@ -319,7 +320,13 @@ public final class Source {
     return ConditionsText.join(
         new ConditionsText(data).machines(),
         environment().processor(),
+        hasServerJvm() ? Basis.SERVER_JVM : "",
         hasDataInMemory() ? "data in memory" : "");
+  }
+
+  private boolean hasServerJvm() {
+    return data.figures().all().stream()
+        .anyMatch(one -> data.meanings().basis(one).conditions().contains(Basis.SERVER_JVM));
   }
 
   /**

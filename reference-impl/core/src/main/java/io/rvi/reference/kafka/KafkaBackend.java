@@ -76,6 +76,11 @@ public final class KafkaBackend implements ServerBackend, Attachable, ProductPar
   }
 
   @Override
+  public boolean canShareJvm() {
+    return true;
+  }
+
+  @Override
   public boolean hasCoordinators() {
     return true;
   }

@@ -67,8 +67,8 @@ record DistanceRun(List<Contender> contenders, Map<Distance, LoadSpec> loadSpecs
             new Random(context.seed()),
             number ->
                 together -> {
-                  LoadTarget.measureLatency(
-                      together, number, Loads.rounds(loadSpec()), context.phases());
+                  LoadTarget.warmUp(together, number, context.phases());
+                  LoadTarget.measureLatency(together, Loads.rounds(loadSpec()), context.phases());
                   together.each(LoadTarget::finish);
                 });
     all.forEach(one -> one.record(context.found(), failures.get(one)));

@@ -223,6 +223,9 @@ public abstract class JmhAnalysis implements Analysis {
     // Add these conditions before the parameters, because a citation that is too long drops its
     // last conditions.
     asked.conditions().forEach(how::under);
+    if (score.main().role() != Role.BASELINE && score.entry().sharesServerJvm(score.cell())) {
+      how.under(Basis.SERVER_JVM);
+    }
     boolean hasOwnLength =
         combination.isPaired()
             && score.main().role() == Role.BASELINE

@@ -9,6 +9,7 @@ import io.rvi.bench.analysis.LoadFigures;
 import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.figure.CitingRule;
 import io.rvi.bench.figure.Figure;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Rules;
 import io.rvi.bench.stats.Mark;
@@ -199,6 +200,11 @@ record JmhEntry(
     }
     // Prefer the secondary results, because the primary score of a trial is only its duration.
     return scores.isEmpty() && !combination.isPaired() ? fromPrimary() : scores;
+  }
+
+  /** Whether the nodes of a design shared one server JVM. */
+  boolean sharesServerJvm(Cell cell) {
+    return cell.topology() == Topology.SHARED && isSet(Labels.SERVER_JVM);
   }
 
   /** Whether a cell of a paired benchmark missed its rate in any fork. */

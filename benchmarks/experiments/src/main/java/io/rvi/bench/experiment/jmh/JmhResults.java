@@ -5,6 +5,7 @@ import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.analysis.Groups;
 import io.rvi.bench.analysis.RunData;
 import io.rvi.bench.bundle.Json;
+import io.rvi.bench.figure.Basis;
 import io.rvi.bench.figure.FigureId;
 import io.rvi.bench.figure.Uncitable;
 import io.rvi.bench.figure.Validity;
@@ -327,6 +328,10 @@ public final class JmhResults {
           one.cells().get(0).topology() == Topology.EMBEDDED
               ? "all nodes in one JVM (do not cite its times)"
               : "");
+      boolean isShared =
+          entriesOf(one).stream()
+              .anyMatch(entry -> one.cells().stream().anyMatch(entry::sharesServerJvm));
+      words.add(isShared && !hasConditions ? Basis.SERVER_JVM : "");
       words.removeIf(String::isEmpty);
       String subject =
           ConditionsText.join(

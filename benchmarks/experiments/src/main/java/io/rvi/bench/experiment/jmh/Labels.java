@@ -21,6 +21,9 @@ public final class Labels {
   public static final String UNEXPLAINED_LOSS = "unexplainedLoss";
   public static final String UNPAIRED = "unpaired";
 
+  /** Set by a fork in which a backend's nodes shared one server JVM. */
+  static final String SERVER_JVM = "sharedJvm";
+
   /** The number of attempts that were void before their fault, and were replaced. */
   public static final String REPLACED = "replaced";
 

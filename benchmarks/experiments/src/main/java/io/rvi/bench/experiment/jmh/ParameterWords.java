@@ -47,6 +47,7 @@ final class ParameterWords {
     String words = value.toLowerCase(Locale.ROOT).replace('_', ' ');
     return switch (name) {
       case "seconds" -> "measured for " + value + " s";
+      case "extraSeconds" -> value.equals("0") ? "" : "longer where the p99 was undecided";
       case "depth" -> "pipeline depth " + value;
       case "event" -> words;
       case "consistency" -> words + " reads";

@@ -11,6 +11,7 @@ import io.rvi.bench.finding.Slices;
 import io.rvi.bench.finding.Slices.Slice;
 import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.plan.Cell;
+import io.rvi.bench.plan.Loads;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.verify.RawCheck;
 import java.io.IOException;
@@ -76,7 +77,8 @@ record StoredFork(String directory, Plan plan, Findings findings) {
       return Optional.empty();
     }
     try {
-      long warmUpNs = plan.loadSpec().warmUp().toNanos();
+      long warmUpNs =
+          Loads.extendedTo(plan.loadSpec(), turns(cell.name()).size()).warmUp().toNanos();
       return Optional.of(OperationTimes.read(run.path(file), warmUpNs).slowest().first(most));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -6,10 +6,12 @@ import io.rvi.bench.analysis.Figures;
 import io.rvi.bench.analysis.PairedRatio;
 import io.rvi.bench.analysis.Pairing;
 import io.rvi.bench.analysis.RunData;
+import io.rvi.bench.analysis.SharedClusters;
 import io.rvi.bench.figure.DecisionTable;
 import io.rvi.bench.figure.Figure;
 import io.rvi.bench.finding.AckAudit;
 import io.rvi.bench.finding.CellFinding;
+import io.rvi.bench.finding.ConditionMarks;
 import io.rvi.bench.finding.CrashFinding;
 import io.rvi.bench.finding.Findings;
 import io.rvi.bench.finding.LoadConditions;
@@ -72,14 +74,19 @@ public final class TrialScores {
         cell -> Objects.requireNonNull(loads.get(cell.name()));
     Predicate<Cell> missedRate =
         cell -> findings.loads(cell.name()).stream().anyMatch(LoadFinding::saturated);
+    List<Mark> starvedMedians = starvation(plan, findings, 0.5);
+    List<Mark> starvedTails = starvation(plan, findings, 0.99);
+    if (plan.cells().stream().anyMatch(new SharedClusters(plan)::hasOneServerJvm)) {
+      scores.put(Labels.SERVER_JVM, 1, "trials");
+    }
     for (Cell cell : plan.cells()) {
-      Figure p50 = load.apply(cell).p50();
+      Figure p50 = load.apply(cell).p50().withMarks(starvedMedians);
       UnaryOperator<String> label = name -> Labels.of(cell, plan.cells(), name);
       scores.add(label.apply("p50"), p50);
       if (missedRate.test(cell)) {
         scores.put(Labels.mark(label.apply("p50"), Mark.SATURATED), 1, "marked");
       }
-      scores.add(label.apply("p99"), load.apply(cell).p99());
+      scores.add(label.apply("p99"), load.apply(cell).p99().withMarks(starvedTails));
       scores.add(label.apply("floor.p50"), load.apply(cell).baselineP50());
       if (Rules.of(plan).reportsBaselineP99UnderJmh()) {
         scores.put(label.apply("floor.p99"), baselineP99Ms(plan, findings, cell), "ms");
@@ -93,18 +100,32 @@ public final class TrialScores {
                 .orElse(Figure.missing("x", Labels.UNPAIRED));
         scores.add(label.apply(Labels.against(cell, other)), ratio);
       }
-      if (Pairing.wasApart(plan, findings, cell)
-          || Labels.denominators(cell, plan.cells()).stream()
-              // With several partitions, the flush classes are meant to run one after another.
-              .filter(other -> Layouts.of(plan.loadSpec()).partitions() == 1)
-              .anyMatch(
-                  other ->
-                      PairedRatio.wereApart(
-                          Pairing.medians(findings, cell), Pairing.medians(findings, other)))) {
+      if (isUnpaired(plan, findings, cell)) {
         scores.put(label.apply(Labels.UNPAIRED), 1, "trials");
       }
     }
     return scores.values;
+  }
+
+  /** Returns the mark that every design of a fork gets if any of them was starved. */
+  static List<Mark> starvation(Plan plan, Findings findings, double quantile) {
+    List<LoadFinding> all =
+        plan.cells().stream().flatMap(cell -> findings.loads(cell.name()).stream()).toList();
+    return Rules.of(plan).pairsAllDesigns()
+        ? ConditionMarks.ofAnyStarved(all, quantile)
+        : List.of();
+  }
+
+  private static boolean isUnpaired(Plan plan, Findings findings, Cell cell) {
+    boolean pairsFlushClasses =
+        Rules.of(plan).pairsAllDesigns() || Layouts.of(plan.loadSpec()).partitions() == 1;
+    return Pairing.wasApart(plan, findings, cell)
+        || (pairsFlushClasses
+            && Labels.denominators(cell, plan.cells()).stream()
+                .anyMatch(
+                    other ->
+                        PairedRatio.wereApart(
+                            Pairing.medians(findings, cell), Pairing.medians(findings, other))));
   }
 
   /**

@@ -15,6 +15,7 @@ import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.plan.Cell;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -57,7 +58,8 @@ record TurnsP99(Figure figure, List<List<Double>> values, long operations) {
             .map(ns -> List.of(ms(ns)))
             .toList();
     return Optional.of(
-        new TurnsP99(loads.isEmpty() ? figure : marked(figure, loads), values, tail.appends()));
+        new TurnsP99(
+            loads.isEmpty() ? figure : marked(figure, forks, loads), values, tail.appends()));
   }
 
   /** The turns only approximate the p99, so the times themselves come first. */
@@ -87,8 +89,15 @@ record TurnsP99(Figure figure, List<List<Double>> values, long operations) {
   }
 
   /** One disturbed fork can decide a tail, so the figure has the marks of every fork. */
-  private static Figure marked(Figure figure, List<LoadFinding> loads) {
-    ForkMarks marks = new ForkMarks(loads.stream().map(TurnsP99::marks).toList());
+  private static Figure marked(Figure figure, List<StoredFork> forks, List<LoadFinding> loads) {
+    List<List<Mark>> ofForks = new ArrayList<>();
+    for (int i = 0; i < forks.size(); i++) {
+      StoredFork fork = forks.get(i);
+      ofForks.add(
+          Mark.union(
+              marks(loads.get(i)), TrialScores.starvation(fork.plan(), fork.findings(), QUANTILE)));
+    }
+    ForkMarks marks = new ForkMarks(ofForks);
     return figure
         .withMarks(marks.carried(MainFigure.Kind.TAIL, List.of()))
         .withMarks(SliceMarks.ofTrend(loads))

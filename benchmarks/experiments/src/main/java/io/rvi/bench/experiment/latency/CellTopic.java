@@ -98,6 +98,11 @@ final class CellTopic {
     }
   }
 
+  double pressureAt(int ratePerSecond) throws TrialException, IOException, InterruptedException {
+    LoadedCluster.awaitLevel(cluster, clients.topic(), "before a probe of " + cell.name());
+    return trial().pressureAt(ratePerSecond);
+  }
+
   void burst() throws StartException, TrialException, IOException, InterruptedException {
     turn(true, trial()::throughputRound);
     DirtyPages.writeBack(cluster);

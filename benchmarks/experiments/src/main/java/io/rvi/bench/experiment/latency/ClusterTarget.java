@@ -29,6 +29,7 @@ import io.rvi.bench.plan.LoadSpec;
 import io.rvi.bench.plan.Loads;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.plan.Step;
+import io.rvi.bench.trial.CarriedRate;
 import io.rvi.bench.trial.ClusterWarmUp;
 import io.rvi.bench.trial.Clusters;
 import io.rvi.bench.trial.FindingsLog;
@@ -62,10 +63,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of fresh JVMs that runs one cluster for each flush class (fsync policy) and one topic for
- * each cell. The cells differ only in flush class and replica count. One JVM leads all topics, so
- * that the JVMs keep their roles and one warm-up serves every topic. The warm-up starts with
- * priming, which runs a closed loop on the cold JVMs.
+ * A set of fresh JVMs that runs one backend's clusters, with one topic for each cell. One JVM leads
+ * all topics, so that the JVMs keep their roles and one warm-up serves every topic. The warm-up
+ * starts with priming, which runs a closed loop on the cold JVMs.
  */
 final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
 
@@ -109,18 +109,32 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
    * plan's loads need.
    */
   static ClusterSpec spec(Plan plan, Cell widest, ClusterSpec own) {
-    return (Pairing.isInOneJvm(plan) ? own.embedded() : own)
-        .withWiring(
+    ClusterSpec wired =
+        own.withWiring(
             Loads.delay(plan.loadSpec(), widest).isPresent() ? Wiring.PROXIED : own.wiring());
+    if (new SharedClusters(plan).hasOneServerJvm(widest)) {
+      return wired.sharingJvm(widest.replicas());
+    }
+    return Pairing.isInOneJvm(plan) ? wired.embedded() : wired;
+  }
+
+  /** Groups cells by their cluster, on which they differ only in their number of replicas. */
+  static List<List<Cell>> byCluster(Plan plan, List<Cell> cells) {
+    SharedClusters sharing = new SharedClusters(plan);
+    return Groups.by(
+        cells,
+        cell ->
+            List.of(
+                cell.flush(), cell.settings(), sharing.needsOwnSize(cell) ? cell.replicas() : 0));
   }
 
   /**
-   * Returns the memory that the cells need. Their flush classes share the node JVMs, but each class
+   * Returns the memory that the cells need. Their clusters share the node JVMs, but each cluster
    * has its own services or embedded nodes.
    */
-  static MemoryBudget.Need need(ClusterSpec spec, List<Cell> cells) {
+  static MemoryBudget.Need need(Plan plan, ClusterSpec spec, List<Cell> cells) {
     MemoryBudget.Need one = MemoryBudget.Need.of(spec, cells.get(0));
-    List<List<Cell>> classes = Groups.by(cells, Cell::flush);
+    List<List<Cell>> classes = byCluster(plan, cells);
     int nodes =
         one.isEmbedded()
             ? classes.stream().mapToInt(own -> own.get(0).replicas()).sum()
@@ -155,7 +169,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
 
   @Override
   public MemoryBudget.Need need() {
-    return need(spec, cells);
+    return need(plan, spec, cells);
   }
 
   @Override
@@ -166,8 +180,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   @Override
   public void start(int set) throws StartException, TrialException, InterruptedException {
     List<LoadTrial> primed = new ArrayList<>();
-    for (List<Cell> flushClass : Groups.by(cells, Cell::flush)) {
-      List<CellTopic> own = startFlushClass(flushClass);
+    for (List<Cell> together : byCluster(plan, cells)) {
+      List<CellTopic> own = startWithTopics(together);
       // If all topics have the same leader, priming only the topic with the most replicas exercises
       // every node in its role. If all nodes share one JVM, the smaller topics run the same code,
       // so priming every topic is a faster way to reach the number of operations that medians need.
@@ -213,14 +227,14 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     return WarmUpLoad.inTurn(loadSpecs);
   }
 
-  /** Starts the cluster of one flush class, and returns its topics. */
-  private List<CellTopic> startFlushClass(List<Cell> own)
+  /** Starts the cluster of some cells, and returns its topics. */
+  private List<CellTopic> startWithTopics(List<Cell> own)
       throws StartException, TrialException, InterruptedException {
     Cluster cluster = startCluster(own.get(0));
     LogClient client = held.add(cluster.connect("load", Map.of()));
 
     List<CellTopic> created = new ArrayList<>();
-    if (isEmbedded()) {
+    if (isInOneJvm()) {
       placement = List.of();
     }
     Map<String, List<NodeId>> further = new LinkedHashMap<>();
@@ -265,21 +279,19 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   private Cluster startCluster(Cell cell) throws StartException {
     Lab lab = context.lab();
     ClusterSpec own = context.steadySpec(cell);
+    ClusterSpec wanted = isInOneJvm() ? spec(plan, cell, own) : spec.withSettings(own.settings());
     Cluster cluster =
         held.add(
-            clusters.isEmpty() || isEmbedded()
-                ? lab.start(spec(plan, cell, own))
-                : lab.startBeside(clusters.get(0), spec.withSettings(own.settings())));
+            clusters.isEmpty() || spec.topology() == Topology.EMBEDDED
+                ? lab.start(wanted)
+                : lab.startBeside(clusters.get(0), wanted));
     clusters.add(cluster);
     return cluster;
   }
 
-  /**
-   * Whether the nodes are embedded. They then all run in one JVM, so the clusters of different
-   * flush classes need not have the same size or leader.
-   */
-  private boolean isEmbedded() {
-    return spec.topology() == Topology.EMBEDDED;
+  /** Whether all nodes run in one JVM, so that the clusters need not match in size or leader. */
+  private boolean isInOneJvm() {
+    return spec.topology() == Topology.EMBEDDED || spec.topology() == Topology.SHARED;
   }
 
   /** Returns this target's cell with the most replicas. */
@@ -337,7 +349,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     level();
     if (delay().isPresent()) {
       for (CellTopic topic : topics) {
-        if (Loads.delay(loadSpec, topic.cell()).isPresent()) {
+        if (Loads.delay(loadSpec, topic.cell()).isPresent() && !LatencyRun.isOnlyLatency(plan)) {
           topic.trial().measureOwnTime();
         }
       }
@@ -391,6 +403,21 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   @Override
   public List<StepWork> latencySlices() {
     return slices(LoadLevel.BASE);
+  }
+
+  @Override
+  public List<StepWork> undecidedSlices(Duration limit) {
+    return topics.stream()
+        .filter(topic -> topic.trial().isUndecided(limit))
+        .<StepWork>map(topic -> () -> topic.slice(LoadLevel.BASE))
+        .toList();
+  }
+
+  @Override
+  public void limit(CarriedRate rate) throws TrialException, IOException, InterruptedException {
+    for (CellTopic topic : topics) {
+      rate.include(topic::pressureAt);
+    }
   }
 
   private List<StepWork> slices(LoadLevel level) {

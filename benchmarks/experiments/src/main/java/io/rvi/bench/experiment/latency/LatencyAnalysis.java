@@ -27,6 +27,7 @@ import io.rvi.bench.plan.Cell;
 import io.rvi.bench.plan.Layouts;
 import io.rvi.bench.plan.LoadLevel;
 import io.rvi.bench.plan.LoadSpec;
+import io.rvi.bench.plan.Loads;
 import io.rvi.bench.plan.Plan;
 import io.rvi.bench.render.Section;
 import io.rvi.bench.report.Analysis;
@@ -315,7 +316,8 @@ public abstract class LatencyAnalysis implements Analysis {
         if (load != null && level.isLong(run.plan())) {
           check.longLoad(raw + LatencyAnalysis.file(level), load);
         } else if (load != null) {
-          long warmUpNs = run.plan().loadSpec().warmUp().toNanos();
+          int turns = load.slices() == null ? 1 : load.slices().each().size();
+          long warmUpNs = Loads.extendedTo(run.plan().loadSpec(), turns).warmUp().toNanos();
           check.file(
               raw + LatencyAnalysis.file(level) + ".csv.gz",
               file -> check.load(OperationTimes.read(file, warmUpNs), load));

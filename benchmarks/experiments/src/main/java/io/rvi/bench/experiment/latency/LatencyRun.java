@@ -7,8 +7,8 @@ import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.plan.BaselineSpecs;
 import io.rvi.bench.plan.Cell;
-import io.rvi.bench.plan.Layouts;
 import io.rvi.bench.plan.LoadLevel;
+import io.rvi.bench.plan.LoadScope;
 import io.rvi.bench.plan.LoadSpec;
 import io.rvi.bench.plan.Loads;
 import io.rvi.bench.plan.Plan;
@@ -18,23 +18,28 @@ import io.rvi.bench.run.PlannedLoad;
 import io.rvi.bench.run.PlannedLoad.Phase;
 import io.rvi.bench.run.PlannedLoad.Unpaced;
 import io.rvi.bench.trial.BaselineTarget;
+import io.rvi.bench.trial.CarriedRate;
 import io.rvi.bench.trial.Estimates;
 import io.rvi.bench.trial.FollowUp;
 import io.rvi.bench.trial.LoadTarget;
 import io.rvi.bench.trial.MemoryBudget;
+import io.rvi.bench.trial.OverloadException;
 import io.rvi.bench.trial.PairedGroup;
 import io.rvi.bench.trial.SlicedBaseline;
 import io.rvi.bench.trial.Slicing;
+import io.rvi.bench.trial.StepWork;
 import io.rvi.bench.trial.TrialContext;
+import io.rvi.bench.trial.TrialProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
@@ -100,7 +105,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
    * batching client can send.
    */
   private List<SlicedBaseline> baselines(long seed) {
-    boolean addsJitter = plan.loadSpec().linkDelay() == null && !isOnlyLatency();
+    boolean addsJitter = plan.loadSpec().linkDelay() == null && !isOnlyLatency(plan);
     List<SlicedBaseline> baselines =
         Pairing.applies(plan) && BaselineSpecs.whyNone(plan).isEmpty()
             ? BaselineTarget.under(step.cells(), baselineLoad(), addsJitter, seed)
@@ -120,7 +125,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     if (Pairing.isShortened(plan)) {
       return Slicing.forMedians(capped);
     }
-    return isOnlyLatency() ? Loads.forP99(capped) : capped;
+    return isOnlyLatency(plan) ? Loads.forP99(capped) : capped;
   }
 
   /**
@@ -129,18 +134,13 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
    */
   List<List<MemoryBudget.Need>> needs(Function<Cell, ClusterSpec> specs) {
     List<List<MemoryBudget.Need>> sets = new ArrayList<>();
-    for (List<List<Cell>> together :
-        wanted(
-            clusters(),
-            cells -> cells.get(0).recordBytes(),
-            cells -> List.of(cells.get(0).replicas(), cells.get(0).flush()))) {
+    for (List<List<Cell>> together : Groups.by(clusters(), cells -> cells.get(0).recordBytes())) {
       List<MemoryBudget.Need> set = new ArrayList<>();
       for (List<Cell> cells : together) {
         Cell widest = cells.get(0);
-        set.add(ClusterTarget.need(ClusterTarget.spec(plan, widest, specs.apply(widest)), cells));
+        set.add(
+            ClusterTarget.need(plan, ClusterTarget.spec(plan, widest, specs.apply(widest)), cells));
       }
-      // Add the baselines of this record size. They run only if there is one partition, and in that
-      // case each record size has exactly one set.
       baselines(plan.seed()).stream()
           .filter(one -> one.widest().recordBytes() == together.get(0).get(0).recordBytes())
           .forEach(one -> set.add(MemoryBudget.Need.ofBaseline(one.widest().replicas())));
@@ -150,24 +150,11 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   /**
-   * Groups the targets that should run at the same time. Record sizes run one after another,
-   * because each has its own clusters and no ratio compares them. Idle partitions take CPU time, so
-   * with several partitions the targets of a group differ only in their backend.
-   */
-  private <T> List<List<T>> wanted(
-      List<T> all, Function<T, ?> recordBytes, Function<T, ?> replicasAndFlush) {
-    return Layouts.of(plan.loadSpec()).partitions() > 1
-        ? Groups.by(all, one -> List.of(recordBytes.apply(one), replicasAndFlush.apply(one)))
-        : Groups.by(all, recordBytes);
-  }
-
-  /**
    * Splits the targets into sets that fit into memory. Backends are separated only as a last
-   * resort.
+   * resort. Record sizes run one after another, because no ratio compares them.
    */
   private List<List<LoadTarget>> sets(List<LoadTarget> all, MemoryBudget memory) {
-    return wanted(all, LoadTarget::recordBytes, one -> List.of(one.replicas(), one.flush()))
-        .stream()
+    return Groups.by(all, LoadTarget::recordBytes).stream()
         .flatMap(
             set ->
                 memory
@@ -179,10 +166,22 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
         .toList();
   }
 
-  private void measure(PairedGroup<LoadTarget> set, int number, Consumer<String> phases)
+  private void measure(PairedGroup<LoadTarget> set, int number, TrialProgress phases)
       throws InterruptedException {
     LoadSpec loadSpec = plan.loadSpec();
-    LoadTarget.measureLatency(set, number, Loads.rounds(loadSpec), phases);
+    LoadTarget.warmUp(set, number, phases);
+    if (number == 0 && plan.load() != null && Objects.equals(plan.load().checksRate(), true)) {
+      phases.accept("checking that the CPUs carry " + rate(LoadLevel.BASE));
+      requireCarried(set, (int) loadSpec.ratePerSecond());
+    }
+    // A fork may need all of its extra time or none, and most need much of it.
+    Duration extra = untilDecided().map(LoadScope.UntilDecided::extraTime).orElse(Duration.ZERO);
+    phases.endsIn(extra.multipliedBy(2).dividedBy(3).plusSeconds(Math.round(measuringSeconds())));
+    LoadTarget.measureLatency(set, Loads.rounds(loadSpec), phases);
+    if (untilDecided().isPresent()) {
+      phases.accept("measuring until each p99 is decided");
+      measureUndecided(set, untilDecided().get());
+    }
     if (!idle().isZero()) {
       set.each(LoadTarget::beginIdle);
       Thread.sleep(idle().toMillis());
@@ -205,6 +204,40 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     set.each(LoadTarget::finish);
   }
 
+  private static void requireCarried(PairedGroup<LoadTarget> set, int asked)
+      throws InterruptedException {
+    CarriedRate rate = new CarriedRate(asked);
+    set.each(one -> one.limit(rate));
+    if (rate.lowered().isPresent()) {
+      throw new OverloadException(asked, rate.lowered().getAsInt());
+    }
+  }
+
+  private Optional<LoadScope.UntilDecided> untilDecided() {
+    return Optional.ofNullable(plan.load()).map(LoadScope::untilDecided);
+  }
+
+  /**
+   * Runs further rounds. A load that is decided takes no more turns and so stays decided, which
+   * keeps each load's slices aligned with the rounds.
+   */
+  private void measureUndecided(PairedGroup<LoadTarget> set, LoadScope.UntilDecided wanted)
+      throws InterruptedException {
+    LoadSpec loadSpec = plan.loadSpec();
+    long turnsLeft =
+        wanted.extraTime().dividedBy(loadSpec.measured().dividedBy(Loads.rounds(loadSpec)));
+    while (true) {
+      Map<LoadTarget, List<StepWork>> open = new HashMap<>();
+      set.each(one -> open.put(one, one.undecidedSlices(wanted.limit())));
+      int turns = open.values().stream().mapToInt(List::size).sum();
+      if (turns == 0 || turns > turnsLeft) {
+        return;
+      }
+      turnsLeft -= turns;
+      set.inRounds(1, one -> open.getOrDefault(one, List.of()));
+    }
+  }
+
   private boolean hasHighRate() {
     return LoadLevel.of(plan).contains(LoadLevel.HIGH);
   }
@@ -216,12 +249,12 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
 
   /** Returns how long to measure the nodes' idle CPU time. */
   private Duration idle() {
-    return !Pairing.applies(plan) || isEmbedded() || isOnlyLatency()
+    return !Pairing.applies(plan) || isEmbedded() || isOnlyLatency(plan)
         ? Duration.ZERO
         : Collections.min(List.of(IDLE_MAX, plan.loadSpec().measured()));
   }
 
-  private boolean isOnlyLatency() {
+  static boolean isOnlyLatency(Plan plan) {
     return plan.load() != null && Objects.equals(plan.load().onlyLatency(), true);
   }
 
@@ -267,25 +300,35 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
 
   /** Returns the expected duration of the repetition in seconds. */
   double seconds() {
+    double seconds = measuringSeconds();
+    for (List<Cell> cells : clusters()) {
+      List<List<Cell>> started =
+          hasOneServerJvm(cells.get(0)) ? ClusterTarget.byCluster(plan, cells) : List.of(cells);
+      seconds += started.stream().mapToDouble(own -> Estimates.start(own.get(0), 1)).sum();
+      seconds += warmUps(cells.get(0)).sum();
+    }
+    return seconds;
+  }
+
+  /** The part of {@link #seconds} beside the clusters' starts and warm-ups. */
+  private double measuringSeconds() {
     LoadSpec loadSpec = plan.loadSpec();
     double seconds =
         Estimates.seconds(idle())
             + followUps().stream().mapToDouble(FollowUp::seconds).sum()
             + baselines(0).stream().mapToDouble(SlicedBaseline::seconds).sum();
-    for (List<Cell> cells : clusters()) {
-      seconds += Estimates.start(cells.get(0), 1) + warmUps(cells.get(0)).sum();
-    }
     for (Cell cell : step.cells()) {
       double perLevel =
           Estimates.READ_BACK_S
-              + Estimates.SLICE_S * Loads.rounds(loadSpec)
+              + (hasOneServerJvm(cell) ? Estimates.SHARED_SLICE_S : Estimates.SLICE_S)
+                  * Loads.rounds(loadSpec)
               + Estimates.seconds(loadSpec.warmUp().plus(loadSpec.measured()));
       for (LoadLevel level : LoadLevel.of(plan)) {
         seconds += level.isLong(plan) ? Estimates.readBack(level.loadSpec(plan), cell) : 0;
       }
       seconds += LoadLevel.of(plan).size() * perLevel + Estimates.seconds(loadSpec.saturation());
       seconds +=
-          Loads.delay(loadSpec, cell).isPresent()
+          Loads.delay(loadSpec, cell).isPresent() && !isOnlyLatency(plan)
               ? Estimates.seconds(loadSpec.warmUp().plus(Loads.ownTime(loadSpec)))
               : 0;
     }
@@ -310,7 +353,14 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
         plan.loadSpec().saturation().isZero() ? 0 : further);
   }
 
+  private boolean hasOneServerJvm(Cell cell) {
+    return new SharedClusters(plan).hasOneServerJvm(cell);
+  }
+
   private double warmUpSeconds(Cell cell) {
+    if (hasOneServerJvm(cell)) {
+      return Estimates.warmUpInServerJvm(plan.loadSpec(), cell);
+    }
     // If only medians are measured, the backends warm up together, and only until they reach a
     // fixed number of operations.
     return isEmbedded()

@@ -51,7 +51,9 @@ final class WorkSection {
             new Line(
                 cell.name(),
                 figures.median(works, Work::perAppendUs, "us"),
-                figures.median(works, work -> 1e3 * work.idleShare(), "ms/s")));
+                new SharedClusters(run.plan()).hasOneServerJvm(cell)
+                    ? Figure.missing("ms/s", "all designs shared one JVM; set topology=processes")
+                    : figures.median(works, work -> 1e3 * work.idleShare(), "ms/s")));
       }
     }
     return lines;
@@ -73,7 +75,7 @@ final class WorkSection {
 
   static List<DescribedFigure> figures(RunData run) {
     return columns()
-        .described(lines(run), line -> ofProcesses(run, line.cell(), line.idle().forks()));
+        .described(lines(run), line -> ofProcesses(run, line.cell(), line.perAppend().forks()));
   }
 
   static List<Section> of(RunData run) {
@@ -90,12 +92,17 @@ final class WorkSection {
   }
 
   /**
-   * Describes how CPU time was measured. It is counted per process, and one process may run a node
-   * of each flush class.
+   * Describes how CPU time was measured. It is counted per process, and one process may run the
+   * nodes of several designs.
    */
   static Measurement ofProcesses(RunData run, String cell, int forks) {
     Measurement how = Measurement.ofLoads(LatencyAnalysis.NAME, cell, forks);
-    return Pairing.applies(run.plan()) && new SharedClusters(run.plan()).mixFlushClasses()
+    SharedClusters sharing = new SharedClusters(run.plan());
+    if (run.plan().cells().stream()
+        .anyMatch(one -> one.name().equals(cell) && sharing.hasOneServerJvm(one))) {
+      return how.under("idle nodes of the backend's other designs in the same JVM");
+    }
+    return Pairing.applies(run.plan()) && sharing.mixFlushClasses()
         ? how.under("idle nodes of the other flush classes in the same processes")
         : how;
   }

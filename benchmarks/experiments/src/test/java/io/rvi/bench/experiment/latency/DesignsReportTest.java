@@ -213,7 +213,7 @@ final class DesignsReportTest {
     add(ISR, 0.5, 1);
     List<ProcessorUse> own = List.of(new ProcessorUse("n1", SECOND_NS * 12 / 10, 3 * SECOND_NS));
     LoadConditions.Steal machine =
-        new LoadConditions.Steal(0, 0, new LoadConditions.Ticks(0, busyTicks, 0, null));
+        new LoadConditions.Steal(0, 0, new LoadConditions.Ticks(0, busyTicks, 0, null), null);
     changeHighRate(
         ISR,
         Map.of(
@@ -347,7 +347,7 @@ final class DesignsReportTest {
         List.of(new ProcessorUse("n1", Math.round(busyCores * SECOND_NS), 0)),
         2,
         null,
-        new LoadConditions.Steal(stolenShare, 0, null));
+        new LoadConditions.Steal(stolenShare, 0, null, null));
   }
 
   private void changeHighRate(Cell cell, Map<String, ?> changes) {

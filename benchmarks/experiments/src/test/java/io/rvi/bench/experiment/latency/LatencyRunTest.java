@@ -187,7 +187,8 @@ final class LatencyRunTest {
       throws Exception {
     Cell cell = new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
     LoadScope scope =
-        new LoadScope(List.of(cell.name()), 1, null, null, null, skipsBaselines, onlyLatency);
+        new LoadScope(
+            List.of(cell.name()), 1, null, null, null, skipsBaselines, onlyLatency, null, null);
     Plan plan =
         Planner.plan(Plan.builder("test").loadSpec(LOAD_SPEC).cells(List.of(cell)).load(scope));
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
