@@ -22,6 +22,7 @@
     <module>reference-impl</module>
     <module>benchmarks/lab</module>
     <module>benchmarks/core</module>
+    <module>benchmarks/backend-tests</module>
     <module>benchmarks/experiments</module>
     <module>benchmarks/tools</module>
     <module>benchmarks</module>
@@ -71,17 +72,16 @@
     <lint.sources.phase>none</lint.sources.phase>
     <lint.dependencies.phase>none</lint.dependencies.phase>
 
-    <!-- Tests tagged "slow" take from several seconds to a few minutes: profile slow.
+    <!-- Tests tagged "slow" take over a second or two, or check the whole program: profile slow.
          Tests tagged "clusters" run whole clusters of processes for many minutes: profile clusters.
          Those tagged "nightly" take longer still: profile nightly.
          .ci/suites assigns them all to the parts of .ci/run. -->
     <tests.groups/>
-    <!-- After so long a JVM of tests is taken to hang. -->
-    <tests.seconds>1500</tests.seconds>
-    <!-- The same for one test. It only names a hang, so it is generous. -->
-    <tests.timeout>120 s</tests.timeout>
-    <!-- When the distribution and its licence lists are built; none skips them. -->
-    <archive.phase>package</archive.phase>
+    <!-- These limits, for a JVM of tests and for one test, only end a hang. No busy machine may reach them. -->
+    <tests.seconds>7200</tests.seconds>
+    <tests.timeout>15 m</tests.timeout>
+    <!-- The profile archive gives the distribution and its licence lists a phase. -->
+    <archive.phase>none</archive.phase>
     <tests.forks>2</tests.forks>
     <!-- Whether the parts of a contract suite run at the same time. No other test does. -->
     <tests.parallel>false</tests.parallel>
@@ -237,6 +237,9 @@
             <jmh.ignoreLock>true</jmh.ignoreLock>
             <!-- Tells ReleasedResults whether this is a run of the quick tests. -->
             <tests.excluded>${tests.excludedGroups}</tests.excluded>
+            <!-- No rule looks inside the libraries' types that only a signature names. -->
+            <archunit.import.dependencyResolutionProcess.maxIterationsForMemberTypes>0</archunit.import.dependencyResolutionProcess.maxIterationsForMemberTypes>
+            <archunit.import.dependencyResolutionProcess.maxIterationsForGenericSignatureTypes>0</archunit.import.dependencyResolutionProcess.maxIterationsForGenericSignatureTypes>
             <junit.jupiter.execution.parallel.enabled>${tests.parallel}</junit.jupiter.execution.parallel.enabled>
             <junit.jupiter.execution.parallel.config.executor-service>worker_thread_pool</junit.jupiter.execution.parallel.config.executor-service>
             <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
@@ -414,11 +417,16 @@
       </build>
     </profile>
     <profile>
+      <!-- A build that skips the tests is for installing. A test run does not wait for the archive. -->
+      <id>archive</id>
+      <activation><property><name>skipTests</name></property></activation>
+      <properties><archive.phase>package</archive.phase></properties>
+    </profile>
+    <profile>
       <id>slow</id>
       <properties>
         <tests.groups>slow</tests.groups>
         <tests.collector/>
-        <tests.timeout>6 m</tests.timeout>
         <tests.excludedGroups>clusters,nightly</tests.excludedGroups>
       </properties>
     </profile>
@@ -427,9 +435,7 @@
       <properties>
         <tests.groups>clusters</tests.groups>
         <tests.collector/>
-        <tests.timeout>6 m</tests.timeout>
         <tests.forks>1</tests.forks>
-        <tests.seconds>7200</tests.seconds>
         <tests.excludedGroups>nightly</tests.excludedGroups>
       </properties>
     </profile>
@@ -437,7 +443,6 @@
       <id>nightly</id>
       <properties>
         <tests.groups>nightly</tests.groups>
-        <tests.timeout>6 m</tests.timeout>
         <tests.forks>1</tests.forks>
         <tests.seconds>36000</tests.seconds>
         <argLine/>
@@ -461,7 +466,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Runs only the tests of the module benchmarks, whose own profile turns them on again. -->
+      <!-- Runs only the tests of benchmarks and backend-tests, whose own profiles turn them on again. -->
       <id>benchmarks-only</id>
       <properties><skipTests>true</skipTests></properties>
     </profile>

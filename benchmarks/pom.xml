@@ -212,9 +212,5 @@
       </dependencies>
     </profile>
     <profile><id>benchmarks-only</id><properties><skipTests>false</skipTests></properties></profile>
-    <!-- The parent's test profiles need no archive. -->
-    <profile><id>slow</id><properties><archive.phase>none</archive.phase></properties></profile>
-    <profile><id>clusters</id><properties><archive.phase>none</archive.phase></properties></profile>
-    <profile><id>nightly</id><properties><archive.phase>none</archive.phase></properties></profile>
   </profiles>
 </project>

@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
@@ -37,6 +38,7 @@ import org.openjdk.jmh.annotations.Benchmark;
 
 /** The rules that the order of packages, which {@link PackageOrderTest} checks, does not imply. */
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = Sources.MainCode.class)
+@ArchTag("slow")
 final class ArchitectureTest {
   /** The shared packages that turn stored data into figures and documents. */
   private static final String[] ANALYSIS = {
@@ -90,6 +92,16 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("..bench.stats", "..bench.model", "..bench.history");
+
+  @ArchTest
+  static final ArchRule THE_CHECKER_KNOWS_ONLY_API_AND_SPI =
+      classes()
+          .that()
+          .resideInAPackage("io.rvi.bench.history")
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage(
+              "java..", "io.rvi.api", "io.rvi.spi", "io.rvi.bench.history", "org.jspecify..");
 
   @ArchTest
   static final ArchRule STATISTICS_AND_MODEL_ARE_ARITHMETIC =

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** The lifecycle of a client on a healthy cluster. */
 @Tag("clients")
+@Tag("slow")
 abstract class ClientContract extends ContractPart {
   /**
    * The time limit for an operation that the API promises to finish "within seconds". It includes a

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Consuming on a healthy cluster. */
 @Tag("consumers")
+@Tag("slow")
 abstract class ConsumerContract extends ContractPart {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final Duration SHORT = Duration.ofMillis(50);

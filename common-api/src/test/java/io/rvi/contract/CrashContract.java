@@ -44,6 +44,7 @@ abstract class CrashContract extends FaultPart {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void shouldGoOnWithoutAFollowerAndBringItLevelAgain(Stop stop) throws Exception {
     // given
     assumeStops(stop);
@@ -68,6 +69,7 @@ abstract class CrashContract extends FaultPart {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void shouldGoOnUnderANewLeaderAndBringTheOldOneLevelAgain(Stop stop) throws Exception {
     // given
     assumeStops(stop);
@@ -95,6 +97,7 @@ abstract class CrashContract extends FaultPart {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void shouldKeepEveryAcknowledgedRecordWhileEachReplicaRestartsInTurn(Stop stop) throws Exception {
     // given
     assumeStops(stop);
@@ -123,6 +126,7 @@ abstract class CrashContract extends FaultPart {
    * client may append.
    */
   @Test
+  @Tag("slow")
   void shouldBringAFollowerLevelThatMissedRecordsOfTheLargestSize() throws Exception {
     // given
     ContractCluster cluster = cluster(3);
@@ -147,6 +151,7 @@ abstract class CrashContract extends FaultPart {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepOffsetsDenseAcrossChangesOfLeader() throws Exception {
     // given
     ContractCluster cluster = cluster(3);
@@ -179,6 +184,7 @@ abstract class CrashContract extends FaultPart {
   }
 
   @Test
+  @Tag("slow")
   void shouldReadWhatTheOldLeaderCommittedThoughNobodyWritesAgain() throws Exception {
     // given
     ContractCluster cluster = cluster(3);
@@ -195,6 +201,7 @@ abstract class CrashContract extends FaultPart {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepEachClientsOrderAcrossALeaderCrash() throws Exception {
     // given
     ContractCluster cluster = cluster(3);
@@ -238,6 +245,7 @@ abstract class CrashContract extends FaultPart {
   }
 
   @Test
+  @Tag("slow")
   void shouldConsumeEachRecordOnceAcrossALeaderCrash() throws Exception {
     // given
     ContractCluster cluster = cluster(3);
@@ -260,6 +268,7 @@ abstract class CrashContract extends FaultPart {
   }
 
   @Test
+  @Tag("slow")
   void shouldGoOnUnderANewLeaderWhileTheOldOneIsSilent() throws Exception {
     // given
     ContractCluster cluster = cluster(3);
@@ -291,6 +300,7 @@ abstract class CrashContract extends FaultPart {
   }
 
   @Test
+  @Tag("slow")
   void shouldNotAnswerFromThePastAtALeaderThatWasSilent() throws Exception {
     // given a reader that keeps using the leader while it is paused
     assumeCapable(Capability.LINEARIZABLE_READS);

@@ -9,6 +9,7 @@ import io.rvi.api.TopicDescription;
 import io.rvi.spi.Feature;
 import io.rvi.spi.NodeStatus;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
 
 /**
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
  * fault gets a private cluster with one topic. Deadlines are long, so that a busy machine does not
  * fail an operation that could succeed.
  */
-@Timeout(240)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
 abstract class FaultPart extends ContractPart {
   static final String TOPIC = "topic";
 

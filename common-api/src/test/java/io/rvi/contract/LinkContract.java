@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a slow, overloaded or interrupted link delays no more than it must. */
 @Tag("links")
+@Tag("slow")
 abstract class LinkContract extends FaultPart {
   private static final int KIB = 1 << 10;
   private static final int MIB = 1 << 20;

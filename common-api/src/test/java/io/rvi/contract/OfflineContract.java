@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reading the directories of stopped nodes. */
 @Tag("offline")
+@Tag("slow")
 abstract class OfflineContract extends FaultPart {
   private static final int RECORDS = 100;
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests outages in which all or most of the cluster's nodes go down and come back. */
 @Tag("outages")
+@Tag("slow")
 abstract class OutageContract extends FaultPart {
   private static final Map<String, String> HASTY = Map.of("request.deadline", "2s");
 

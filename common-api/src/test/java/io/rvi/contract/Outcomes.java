@@ -21,7 +21,7 @@ final class Outcomes {
    * How long to wait for any operation. It exceeds the request deadlines that the tests rely on, so
    * only a hung operation reaches it.
    */
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private static final int READ_BYTES = 1 << 20;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reassignments and leadership transfers while the log keeps serving. */
 @Tag("reassignment")
+@Tag("slow")
 abstract class ReassignmentContract extends FaultPart {
   private static final NodeId STRANGER = new NodeId(9);
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests that a closed cluster and its clients leave no threads, open files or data behind. */
 @Tag("resources")
-@Timeout(300)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Tag("slow")
 abstract class ResourceContract extends ContractPart {
   /**
    * The number of warm-up cycles before the baseline snapshot is taken. They keep one-time

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * settings.
  */
 @Tag("retention")
+@Tag("slow")
 abstract class RetentionContract extends FaultPart {
   private static final String BYTES = "log.retention.bytes";
   private static final String AGE = "log.retention.ms";

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Creating and describing topics on a healthy cluster. */
 @Tag("topics")
+@Tag("slow")
 abstract class TopicContract extends ContractPart {
   private static final String NO_PLACEMENT = "the backend keeps every partition on every node";
 

@@ -26,12 +26,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Consumes from the in-memory backend, and decides when the replies of one partition arrive. */
-@Timeout(10)
 final class PollingConsumerTest {
   private static final String TOPIC = "t";
   private static final int FAST = 0;

@@ -6,11 +6,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** Checks the dependencies between the packages of this module. */
 @AnalyzeClasses(packages = "io.rvi.isr", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("slow")
 final class ArchitectureTest {
   @ArchTest
   static final ArchRule PROTOCOL_IS_PURE =

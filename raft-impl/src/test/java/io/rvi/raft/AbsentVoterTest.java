@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a candidate keeps trying to connect to an absent voter, so that it notices at once
  * when the voter returns.
  */
+@Tag("slow")
 final class AbsentVoterTest {
   /** The number of connection attempts to wait for, which a growing backoff would not reach. */
   private static final int DIALS = 20;

@@ -17,9 +17,11 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which appends share a log entry. */
+@Tag("slow")
 final class ClientBatchingTest {
   private static final int BURST = 20;
   private static final int RECORD_BYTES = 777;

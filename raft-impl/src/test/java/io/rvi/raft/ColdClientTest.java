@@ -9,12 +9,14 @@ import io.rvi.spi.ClientSpec;
 import io.rvi.spi.Settings;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the first client of a process, which is modelled by a class loader that has loaded nothing
  * yet.
  */
+@Tag("slow")
 final class ColdClientTest {
   @Test
   void shouldLoadItsTransportBeforeTheDeadlineOfItsFirstRequestStarts() throws Exception {

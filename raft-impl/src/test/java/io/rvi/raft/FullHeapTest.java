@@ -13,14 +13,16 @@ import io.rvi.api.ReplicatedLog;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
 import io.rvi.raft.replica.LogHeap;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,43 +34,12 @@ final class FullHeapTest {
   private static final int IN_FLIGHT = 32;
   private static final int RECORDS_MAX = 200_000;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
-  void shouldRefuseAppendsNameTheHeapAndServeReads(String collector, @TempDir Path directory)
-      throws Exception {
-    runInSmallJvm(FullHeapTest.class, collector, directory);
-  }
+  /** The part of the heap that the cluster fills, which is much slower than a scripted log. */
+  private static final long LEFT_BYTES = 512 << 10;
 
   @ParameterizedTest
   @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
-  void shouldReplayAFullLogOfTheSmallestEntries(String collector, @TempDir Path directory)
-      throws Exception {
-    runInSmallJvm(SmallestEntries.class, collector, directory);
-  }
-
-  /** Fills a follower to its limit with more entries than Ratis's own index has room for. */
-  static final class SmallestEntries {
-    private SmallestEntries() {}
-
-    public static void main(String[] arguments) throws Exception {
-      long heapBytes = Runtime.getRuntime().maxMemory();
-      LogHeap heap = new LogHeap(new NodeId(1), heapBytes);
-      var settings = Map.of("raft.server.log.segment.size.max", "240KiB");
-      try (var partition = new ScriptedPartition(Files.createTempDirectory("log"), settings)) {
-        while (heap.refusalAsFollower().isEmpty()) {
-          partition.appendSmallest(1_000);
-          heap.update(List.of(partition.replica()));
-        }
-        assertThat(partition.log().getNextIndex()).isGreaterThan(heapBytes / 150);
-
-        partition.restart();
-        partition.commitInNewTerm();
-      }
-      System.exit(0);
-    }
-  }
-
-  private static void runInSmallJvm(Class<?> main, String collector, Path directory)
+  void shouldRefuseAppendsServeReadsAndReplayAFullLog(String collector, @TempDir Path directory)
       throws Exception {
     Path output = directory.resolve("output");
     Process jvm =
@@ -82,20 +53,47 @@ final class FullHeapTest {
                 "-Djava.io.tmpdir=" + directory,
                 "-cp",
                 System.getProperty("java.class.path"),
-                main.getName())
+                FullHeapTest.class.getName())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
     try {
-      assertThat(jvm.waitFor(4, TimeUnit.MINUTES)).as(Files.readString(output)).isTrue();
-      assertThat(jvm.exitValue()).as(Files.readString(output)).isZero();
+      assertThat(jvm.waitFor()).as(Files.readString(output)).isZero();
     } finally {
       jvm.destroyForcibly().waitFor();
     }
   }
 
-  /** Fills the logs of three nodes in the child JVM. */
+  /** Runs in the child JVM, whose nodes share one limit because they share the heap. */
   public static void main(String[] arguments) throws Exception {
+    long heapBytes = Runtime.getRuntime().maxMemory();
+    var settings = Map.of("raft.server.log.segment.size.max", "240KiB");
+    try (var partition = new ScriptedPartition(Files.createTempDirectory("log"), settings)) {
+      LogHeap smaller = new LogHeap(new NodeId(1), heapBytes - LEFT_BYTES);
+      fill(partition, smaller, smaller::refusalAsLeader);
+      fillClusterUntilReadOnly();
+      smaller.update(List.of());
+
+      LogHeap whole = new LogHeap(new NodeId(1), heapBytes);
+      fill(partition, whole, whole::refusalAsFollower);
+      // Ratis's own index has no room for so many entries.
+      assertThat(partition.log().getNextIndex()).isGreaterThan(heapBytes / 150);
+      partition.restart();
+      partition.commitInNewTerm();
+    }
+    System.exit(0);
+  }
+
+  private static void fill(
+      ScriptedPartition partition, LogHeap heap, Supplier<Optional<String>> refusal)
+      throws IOException {
+    do {
+      partition.appendSmallest(1_000);
+      heap.update(List.of(partition.replica()));
+    } while (refusal.get().isEmpty());
+  }
+
+  private static void fillClusterUntilReadOnly() throws Exception {
     Map<String, String> settings =
         Map.of(
             "flush",
@@ -118,7 +116,6 @@ final class FullHeapTest {
       cluster.start(leader);
       assertReadOnly(cluster, log, last);
     }
-    System.exit(0);
   }
 
   /** Appends records until one is refused, and returns the last acknowledged offset. */

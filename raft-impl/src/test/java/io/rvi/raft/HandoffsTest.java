@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -120,7 +119,7 @@ final class HandoffsTest {
     }
 
     for (CompletableFuture<RaftClientReply> reply : replies) {
-      assertThat(reply.get(1, TimeUnit.MINUTES).isSuccess()).isTrue();
+      assertThat(reply.get().isSuccess()).isTrue();
     }
     assertThat(machine.applied)
         .map(Applied::index)

@@ -43,6 +43,7 @@ final class LoadedPartitionsTest {
 
   @ParameterizedTest
   @CsvSource({"1, none", "2, group"})
+  @Tag("thorough")
   void shouldKeepEachRecordThroughLeadershipTransfers(long seed, String flush) throws Exception {
     Random random = new Random(seed);
     try (ContractCluster cluster = create(3, flush)) {

@@ -11,9 +11,11 @@ import io.rvi.api.ReplicatedLog;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a client that allows larger records than its cluster. */
+@Tag("slow")
 final class OversizedRecordTest {
   @Test
   void shouldSayThatTheRecordCanNeverFitAndKeepTheLeader() throws Exception {

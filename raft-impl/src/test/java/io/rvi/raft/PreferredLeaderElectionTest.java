@@ -10,9 +10,11 @@ import io.rvi.contract.EmbeddedClusters;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that leaders are spread evenly again after a node has been down. */
+@Tag("slow")
 final class PreferredLeaderElectionTest {
   private static final int PARTITIONS = 3;
 

@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -197,7 +196,7 @@ final class ScriptedGroup implements AutoCloseable {
                     reply instanceof AppendEntriesReplyProto answer
                         ? answer
                         : AppendEntriesReplyProto.getDefaultInstance()));
-    return result.orTimeout(30, TimeUnit.SECONDS);
+    return result;
   }
 
   /**
@@ -232,7 +231,7 @@ final class ScriptedGroup implements AutoCloseable {
                         ? Optional.of(answer.getResult())
                         : Optional.empty()));
 
-    return result.orTimeout(30, TimeUnit.SECONDS).join();
+    return result.join();
   }
 
   /** A new connection to a node. */
@@ -271,11 +270,7 @@ final class ScriptedGroup implements AutoCloseable {
   boolean configure(int leader, int... voters) throws Exception {
     var request =
         new SetConfigurationRequest(ClientId.randomId(), peer(leader), GROUP, 0, peers(voters));
-    return replica(leader)
-        .getRaftServer()
-        .setConfigurationAsync(request)
-        .get(30, TimeUnit.SECONDS)
-        .isSuccess();
+    return replica(leader).getRaftServer().setConfigurationAsync(request).get().isSuccess();
   }
 
   /** Submits a new client's write to a leader, without a connection. */

@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.Random;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests first elections on a machine or network where votes take longer than the first-election
  * timeout.
  */
+@Tag("slow")
 final class SlowVotesTest {
   private static final long SEED = 39;
   private static final int FIRST_ELECTION_MAX_MS = 40;

@@ -11,14 +11,15 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which files of a partition are fsynced with {@code flush=none}. */
+@Tag("slow")
 final class UnsyncedSegmentsTest {
   private static final int APPENDS = 60;
 
@@ -66,9 +67,9 @@ final class UnsyncedSegmentsTest {
       recording.enable("jdk.FileForce").withoutThreshold();
       recording.start();
       try (LogClient client = cluster.connect("syncs", Map.of())) {
-        client.createTopic("t", 1, 1).get(1, TimeUnit.MINUTES);
+        client.createTopic("t", 1, 1).get();
         for (int i = 0; i < APPENDS; i++) {
-          client.open("t", 0).append(new byte[1_024]).get(1, TimeUnit.MINUTES);
+          client.open("t", 0).append(new byte[1_024]).get();
         }
       }
       cluster.stop(node);

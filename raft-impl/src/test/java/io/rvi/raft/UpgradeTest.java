@@ -29,12 +29,14 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a node does with the peers and the directories of earlier releases. */
+@Tag("slow")
 final class UpgradeTest {
   private static final NodeId NODE = new NodeId(1);
   private static final String REMEDY = "upgrade the nodes and the clients";

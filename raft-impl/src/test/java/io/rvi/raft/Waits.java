@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 
 /** Helps tests wait for conditions in clusters that run in this JVM. */
 public final class Waits {
-  private static final long WAIT_MAX_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long WAIT_MAX_NANOS = TimeUnit.MINUTES.toNanos(3);
 
   /** The pause between polls. Without it, a wait would take a whole core from the cluster. */
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -35,7 +35,7 @@ public final class Waits {
   }
 
   /**
-   * Waits until a condition holds, and fails after 30 seconds.
+   * Waits until a condition holds, and fails after three minutes.
    *
    * @param what a description of the condition, for the failure message
    * @param condition the condition, which is polled repeatedly

@@ -35,12 +35,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the reported figures for distant nodes and followers, using made-up latencies. */
+@Tag("slow")
 final class NetworkFindingsTest {
 
   private static final Distance FAR = Distance.of(Duration.ofMillis(20));

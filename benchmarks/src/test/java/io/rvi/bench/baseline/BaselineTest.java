@@ -37,6 +37,7 @@ class BaselineTest {
 
   @ParameterizedTest
   @MethodSource("baselines")
+  @Tag("thorough")
   void shouldCarryEachOperationThroughAndLeaveNothingBehind(BaselineSpec spec) throws Exception {
     // when
     try (LocalHost local = new LocalHost();

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that if a run does not honour a user's setting, it prints a note and records that in the
  * bundle.
  */
+@Tag("slow")
 final class DeviationsTest {
   @TempDir private Path temp;
 
@@ -149,7 +150,6 @@ final class DeviationsTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldCarryDeviationsIntoTheBundleItsReportAndItsCitations() throws Exception {
     Path workload =
         Files.writeString(temp.resolve("fast.yaml"), "topics: 1\nproducerRate: 2000000");

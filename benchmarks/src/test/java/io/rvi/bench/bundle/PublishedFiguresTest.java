@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * STEADY) as the bundles that they cite, and only figures that may be cited. Each figure is an
  * inline or reference link whose title is the figure's full id.
  */
+@Tag("slow")
 final class PublishedFiguresTest {
   private static final Pattern TITLED_LINK = Pattern.compile("\\[([^]]+)]\\(\\S+ \"([^\"]+)\"\\)");
   private static final Pattern DEFINITION = Pattern.compile("(?m)^(\\[[^]]+]): (.+)$");
@@ -179,7 +180,6 @@ final class PublishedFiguresTest {
             + STANDARD
             + "latency/isr-n3-none-1024/append.response.p50\") |"
       })
-  @Tag("slow")
   void shouldRejectAWrongValueOrLoadAndAMissingValueMarkOrId(String markdown) {
     shelf = new BundleShelf(Checkout.released());
 

@@ -3,12 +3,14 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.terminal.ExitCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code rvi plan} for JMH benchmarks. */
+@Tag("slow")
 final class BenchmarkPlanTest {
   private static final String MINE = "-c src/main/resources/examples/mine.yaml";
 

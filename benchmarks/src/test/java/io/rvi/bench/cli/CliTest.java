@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 final class CliTest {
   private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
   private static final String PLAN =
@@ -161,7 +162,6 @@ final class CliTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldCiteInWordsAFigureWhoseBundleStoresNoMeanings() {
     String id = "rvi:36083275bfeb#outage/raft-n3-none-1024/leader-kill";
 
@@ -197,7 +197,6 @@ final class CliTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldNameTheImplementationThatTheBundleRecords() {
     String id = "rvi:4acd7188d76f#outage/raft-n3-none-1024/leader-kill.p50";
 
@@ -206,7 +205,6 @@ final class CliTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldShowTrialsApartFromClusters() {
     String id = "rvi:560f7540229d#outage/raft-n3-none-1024/leader-kill.p50";
 

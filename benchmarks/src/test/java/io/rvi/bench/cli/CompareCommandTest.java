@@ -200,6 +200,7 @@ final class CompareCommandTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldTellDiskLossesFromCrashes() {
     String losses = "rvi:25d3670868ee#tolerance/raft-n3-none-1024/permanent-loss.measured";
     String crashes = losses.replace("permanent-loss", "writes-resume");
@@ -253,6 +254,7 @@ final class CompareCommandTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldKeepTheDaggers() {
     assertThat(rvi.run(0, "compare", STANDARD, STANDARD)).contains("ms†", "† Not citable");
     assertThat(rvi.run(0, "compare", STANDARD, STANDARD, "--all")).contains("ms†", "† Not citable");

@@ -12,15 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the overlapping failure trials of a JMH command that names no benchmark. */
 @Tag("slow")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class DefaultCountsTest {
   @TempDir private Path temp;
 
@@ -48,6 +45,7 @@ final class DefaultCountsTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldReportAContradictionWithoutRepeatingItsTrial() throws IOException {
     Typed run =
         jmh(
@@ -61,6 +59,7 @@ final class DefaultCountsTest {
 
   /** So few turns cannot show that a limit is met, so the load takes all of the extra time. */
   @Test
+  @Tag("thorough")
   void shouldVerifyALoadThatTookMoreTurnsThanPlanned() throws IOException {
     Typed run =
         jmh(

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests which designs run if the user says nothing about fsync, or only that it is wanted. */
+@Tag("slow")
 final class DefaultDesignsTest {
   private static final Pattern DESIGN = Pattern.compile("\\w+-n\\d-(?:none|group|each)");
 

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -143,7 +142,6 @@ final class DeploymentRunTest {
   }
 
   @Tag("clusters")
-  @Timeout(300)
   @ParameterizedTest
   @CsvSource({"isr, isr-n3-m2-group-1024, 1, 100", "raft, raft-n3-group-1024, 2, 33"})
   void shouldMeasureRealZones(String backend, String cell, int trials, int stalledAtLeast)

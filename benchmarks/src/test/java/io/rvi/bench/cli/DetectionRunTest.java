@@ -10,11 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,7 +49,6 @@ final class DetectionRunTest {
 
   @Test
   @Tag("clusters")
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void shouldRaiseAlarmsOnlyWhereThePauseOutlastsTheDetection() throws Exception {
     List<String> run =
         arguments(

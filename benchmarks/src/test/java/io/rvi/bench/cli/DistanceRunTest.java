@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the distance experiment and its presets through the command line. */
+@Tag("slow")
 final class DistanceRunTest {
   private final Shell shell = new Shell();
 
@@ -96,7 +97,6 @@ final class DistanceRunTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldDelayEachTopicAndBaselineByItsOwnDistance() throws Exception {
     Path results = temp.resolve("results");
     rvi(

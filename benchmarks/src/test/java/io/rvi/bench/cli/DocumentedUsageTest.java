@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that the help is complete, and that the commands in the help and in the manual are
  * accepted. Nothing is measured.
  */
+@Tag("slow")
 final class DocumentedUsageTest {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that the example configurations run unchanged, and take about as long as their comments
  * state.
  */
+@Tag("slow")
 final class ExamplesTest {
   /**
    * The factor by which an example's planned duration may differ from its stated duration. A

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * bounds on times, so a busy machine cannot make them fail.
  */
 @Tag("harness")
+@Tag("thorough")
 final class FsyncDelayTest {
   private static final String WORDS = "simulated disk (flushes take 40ms)";
 

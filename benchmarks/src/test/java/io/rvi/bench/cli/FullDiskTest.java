@@ -10,7 +10,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -86,7 +85,7 @@ final class FullDiskTest {
             .start();
     try {
       process.getInputStream().close();
-      assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+      process.waitFor();
       return process.exitValue();
     } finally {
       process.destroyForcibly();

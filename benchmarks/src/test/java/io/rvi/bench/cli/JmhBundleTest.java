@@ -13,18 +13,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests {@code rvi jmh} on embedded nodes, and the commands that read its bundle. */
 @Tag("slow")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class JmhBundleTest {
 
   private static final String APPENDS = "AppendLatency -p replicas=1 -f 0 -wi 0 -i 1 -r 100ms";
@@ -32,6 +29,7 @@ final class JmhBundleTest {
   @TempDir private Path temp;
 
   @Test
+  @Tag("thorough")
   void shouldCiteAPairedRatioThatAForkMeasured() throws IOException {
     // At this rate, each turn's last append has 100 ms to end. A busy machine needs that long, and
     // a design that misses its rate has no latency.
@@ -95,6 +93,7 @@ final class JmhBundleTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldKeepTheOtherLatenciesIfOneDesignMissesTheRate() throws IOException {
     // One append at a time, with a round trip each, cannot reach 40 a second on two replicas.
     Bundle bundle =
@@ -132,6 +131,7 @@ final class JmhBundleTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldKeepTheRecordingOfABenchmarkWithManyParameters() throws IOException {
     Path recordings = temp.resolve("recordings");
     Path file = Files.writeString(temp.resolve("run.yaml"), "duration: 1s\nwarmup: 0s");
@@ -280,6 +280,7 @@ final class JmhBundleTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldNameTheJvmAndTheOptionsThatMeasured() throws IOException {
     // The machine may have only one JDK, so a wrapper script makes the current JDK report another
     // vendor.

@@ -62,6 +62,7 @@ final class JmhVerifyTest {
     "LatencyByReplicas -p seconds=1 -p warmUpSeconds=0 -bs 2 -p flush=group, memory.n2.p50",
     "LatencyByReplicas -p seconds=1 -p warmUpSeconds=0 -p flush=none+group, memory.n2.group.p50"
   })
+  @Tag("thorough")
   void shouldRefuseANewScoreThatContradictsItsTrial(String benchmark, String label)
       throws IOException {
     String options =

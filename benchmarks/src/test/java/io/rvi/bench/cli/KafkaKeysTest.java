@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks where the keys of Kafka's own lists go. It needs Kafka's jars. */
+@Tag("slow")
 final class KafkaKeysTest {
   private static final String PRODUCER = "org.apache.kafka.clients.producer.ProducerConfig";
   private static final String CONSUMER = "org.apache.kafka.clients.consumer.ConsumerConfig";
@@ -52,7 +53,6 @@ final class KafkaKeysTest {
   @TempDir Path temp;
 
   @Test
-  @Tag("slow")
   void shouldTreatEveryKeyOfTheProducerAsIfItHadItsPrefix() throws Exception {
     Set<String> keys = keys(PRODUCER, BROKER);
 
@@ -65,7 +65,6 @@ final class KafkaKeysTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldSayWhoseKeyItRefuses() throws Exception {
     assertThat(keys(CONSUMER, PRODUCER, BROKER))
         .contains("fetch.min.bytes")

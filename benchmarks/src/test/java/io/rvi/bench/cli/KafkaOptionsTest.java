@@ -9,11 +9,12 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code attach} in a new JVM, because the JDK reads many properties only once. */
+@Tag("slow")
 final class KafkaOptionsTest {
   /** Runs rvi, and then prints the settings that are in effect. */
   static final class Observer {
@@ -64,7 +65,7 @@ final class KafkaOptionsTest {
 
     Process rvi = builder.start();
     try {
-      assertThat(rvi.waitFor(2, TimeUnit.MINUTES)).isTrue();
+      rvi.waitFor();
     } finally {
       rvi.destroyForcibly();
     }

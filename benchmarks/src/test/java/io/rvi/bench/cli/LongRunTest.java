@@ -27,6 +27,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Runs loads that store histograms or a timeline. A rate above 20,000 makes a short load long. */
 @Tag("slow")
+@Tag("thorough")
 final class LongRunTest {
   /** With several partitions, a run measures no baseline. */
   private static final String COMMON =

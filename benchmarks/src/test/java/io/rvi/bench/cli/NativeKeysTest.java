@@ -7,6 +7,7 @@ import io.rvi.bench.terminal.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that keys which are passed through to Kafka are validated against Kafka's configuration
  * definitions before a run.
  */
+@Tag("slow")
 final class NativeKeysTest {
   private final Shell shell = new Shell();
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a run and the JMH benchmarks measure the same cells of one file. */
+@Tag("slow")
 final class OneMeaningTest {
   private static final Pattern CELL = Pattern.compile("[a-z]+-n\\d(-m\\d)?-[a-z]+-\\d+");
   private static final List<String> BENCHMARKS =
@@ -84,7 +85,6 @@ final class OneMeaningTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldSayBelowTheTableWhatWasLeftOut() throws IOException {
     Deviations found =
         planned(write("replicas: [1, 3] / min.insync.replicas: 2")).inputs().deviations();

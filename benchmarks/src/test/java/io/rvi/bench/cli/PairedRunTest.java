@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * side in one JVM, and take turns under load.
  */
 @Tag("slow")
+@Tag("thorough")
 final class PairedRunTest {
   private static final String RATIO = "ratio/memory-n3-none-1024/p50.against-isr.within-run";
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that a key without a prefix reaches Kafka and Ratis too. It needs Kafka's jars. */
+@Tag("slow")
 final class PlainKeysTest {
   static Stream<Arguments> keysAndProducts() {
     return Stream.of("isr", "raft")

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plants {@link Markers} in every input, and searches everything that rvi stores for them. */
 @Tag("reference")
+@Tag("slow")
 final class PrivateValuesTest {
   /**
    * The keys whose paths must exist. Only {@code backendPath}, which loads code, gets no marker.
@@ -112,7 +112,6 @@ final class PrivateValuesTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldLeaveNoMarkerInTheFilesOfAJmhRun() throws Exception {
     // JMH refuses this key before it writes any file.
     Path file = configuration("backend=isr", "zookeeper");
@@ -264,7 +263,7 @@ final class PrivateValuesTest {
             .redirectOutput(log.toFile())
             .start();
     try {
-      assertThat(process.waitFor(4, TimeUnit.MINUTES)).as(Files.readString(log)).isTrue();
+      process.waitFor();
       assertThat(process.exitValue()).as(Files.readString(log)).isEqualTo(ExitCode.FINE);
     } finally {
       process.destroy();

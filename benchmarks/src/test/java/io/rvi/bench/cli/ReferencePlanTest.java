@@ -37,12 +37,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests plans with the reference backends. The backends' programs need not be installed. */
+@Tag("slow")
 final class ReferencePlanTest {
   private final Shell shell = new Shell();
 

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs loads that would outlast the time limit if a refusal did not stop them. */
-@Timeout(value = 8, unit = TimeUnit.MINUTES)
 final class RefusedLoadTest {
   /** With several partitions, a run measures no baseline. A warm-up of 1 ms leaves room. */
   private static final String COMMON =
@@ -48,6 +47,7 @@ final class RefusedLoadTest {
         "ratePerSecond=24000",
         "ratePerSecond=5000 duration=2h consumers=1"
       })
+  @Tag("thorough")
   void shouldStopAndReportTheBackendsError(String keys) throws IOException {
     Bundle bundle = run(ExitCode.FINE, keys);
 

@@ -9,6 +9,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that invalid input is rejected with a message that gives the cause. In these fixtures, " /
  * " starts a new line.
  */
+@Tag("slow")
 final class RejectedInputTest {
   @TempDir private Path temp;
 

@@ -23,14 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +53,6 @@ final class ReleasedManualTest {
   @TempDir Path root;
 
   @Test
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void shouldBreakOnlyWhatTheChangelogLists() throws Exception {
     unpack();
     Map<String, String> outcomes = new TreeMap<>();

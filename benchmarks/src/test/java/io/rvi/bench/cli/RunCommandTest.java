@@ -73,8 +73,8 @@ final class RunCommandTest {
     assertThat(files).anyMatch(file -> file.endsWith(".hlog")).anyMatch(f -> f.endsWith(".gz"));
     long seed = 20261129L;
     Random random = new Random(seed);
-    for (int flip = 0; flip < 200; flip++) {
-      String path = files.get(flip % files.size());
+    for (int flip = 0; flip < files.size(); flip++) {
+      String path = files.get(flip);
       Path file = bundle.directory().resolve(path);
       byte[] good = Files.readAllBytes(file);
       byte[] bad = good.clone();

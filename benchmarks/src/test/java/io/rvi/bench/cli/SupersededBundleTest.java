@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests two bundles, one from cold JVMs and one from warm JVMs, that a third bundle supersedes. */
+@Tag("slow")
 final class SupersededBundleTest {
   private static final String LATENCY = "latency/isr-n3-none-1024/append.response.p50";
   private static final String CRASHES = "tolerance/isr-n3-none-1024/writes-resume.measured";

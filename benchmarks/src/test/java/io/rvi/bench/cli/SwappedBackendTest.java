@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that adding a backend to the README's configuration file either changes nothing else, or
  * makes rvi report what changes.
  */
+@Tag("slow")
 final class SwappedBackendTest {
   private static final Path MINE = Path.of("src/main/resources/examples/mine.yaml");
 

@@ -34,6 +34,7 @@ final class TrialsRunTest {
   @TempDir Path temp;
 
   @Test
+  @Tag("thorough")
   void shouldLeaveTrialsThatAreJudgedAgainFromTheirRawFiles() throws Exception {
     assertThat(
             run(

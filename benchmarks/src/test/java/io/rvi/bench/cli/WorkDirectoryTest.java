@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests work directories that are unfit for a run. */
+@Tag("slow")
 final class WorkDirectoryTest {
   @TempDir Path temp;
 
@@ -82,7 +83,6 @@ final class WorkDirectoryTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldLeaveNoFileOpenOnceTheLabIsClosed() throws IOException, StartException {
     try (SmallDisk disk = SmallDisk.in(temp)) {
       // Repeat the check, because ZooKeeper closes its log on another thread, so a file that is
@@ -98,7 +98,6 @@ final class WorkDirectoryTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldFailTheCellThatFillsTheDisk() throws IOException {
     try (SmallDisk disk = SmallDisk.in(temp)) {
       // Leave just enough space to start, so that even a slow machine fills the disk.

@@ -166,6 +166,7 @@ final class WorkloadRunTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldPoolShortRepetitionsAndVerifyTheirSlowestTimes() throws IOException {
     rvi(shell, "run", "short", "repetitions=3 ratePerSecond=1200");
     Bundle pooled = bundle("short");

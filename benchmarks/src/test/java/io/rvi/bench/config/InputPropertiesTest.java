@@ -30,6 +30,7 @@ final class InputPropertiesTest {
   @TempDir private Path temp;
 
   @Test
+  @Tag("thorough")
   void shouldSurviveExtremeValuesOfEveryKey() throws IOException {
     List<String> crashes = new ArrayList<>();
     for (Assignment key : reader.read(new ConfigSources(null, Map.of(), List.of())).assignments()) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Checks that relative links lead to existing files and headings. External links are not fetched.
  */
+@Tag("slow")
 final class LinksTest {
   private static final Pattern MANUAL_PATH =
       Pattern.compile("\\b(docs/[\\w/-]+|(benchmarks(/\\w+)?|common-api|\\w+-impl)/README)\\.md");

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import tools.jackson.databind.JsonNode;
  * Tests what {@code doctor} and {@code plan} report about machines. Real remote hosts are covered
  * by {@code .ci/hosts}.
  */
+@Tag("slow")
 final class PreflightChecksTest {
   private static final long GIB = 1L << 30;
 

@@ -17,16 +17,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests whole runs of the preset {@code brief} on in-memory backends. */
 @Tag("slow")
-@Timeout(value = 6, unit = TimeUnit.MINUTES)
 final class BriefRunTest {
   private static final String BRIEF =
       "run --preset brief -P flush=group -P backendPath=backends.jar -P warmup=100ms"
@@ -70,6 +67,7 @@ final class BriefRunTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldMeasureEachRecordSizeAndCompareBackendsOnlyAtTheSameSize() throws Exception {
     rvi.run(
         0,
@@ -153,6 +151,7 @@ final class BriefRunTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldPrintNoTableAfterASmokeRun() throws Exception {
     String output =
         rvi.run(
@@ -167,6 +166,7 @@ final class BriefRunTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldExitWithFiveAndTheTrueCountsIfABackendToleratesLessThanItDeclares() throws Exception {
     rvi.run(5, BRIEF + " -P backend=boastful -P replicas=1,2,3 -P lossRecords=0");
 

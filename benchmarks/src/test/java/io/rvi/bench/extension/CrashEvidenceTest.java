@@ -20,11 +20,9 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -32,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * theory predicts that one crash is tolerated.
  */
 @Tag("slow")
-@Timeout(value = 6, unit = TimeUnit.MINUTES)
+@Tag("thorough")
 final class CrashEvidenceTest {
   private static final Map<String, Future<Run>> RUNS = new ConcurrentHashMap<>();
 

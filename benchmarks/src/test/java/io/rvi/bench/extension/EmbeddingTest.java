@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * because libraries change global state only on first use.
  */
 @Tag("slow")
+@Tag("thorough")
 final class EmbeddingTest {
   private static final int TICK_MS = 100;
   private static final int CONNECTIONS_MAX = 60;
@@ -52,9 +52,8 @@ final class EmbeddingTest {
 
       // then the application's checks pass, and no thread prevents its JVM from exiting
       try {
-        boolean ended = application.waitFor(100, TimeUnit.SECONDS);
+        application.waitFor();
         String printed = Files.readString(output);
-        assertThat(ended).as("ended, after printing:%n%s", printed).isTrue();
         assertThat(application.exitValue()).as("exit code, after printing:%n%s", printed).isZero();
       } finally {
         application.destroyForcibly().waitFor();

@@ -8,17 +8,14 @@ import io.rvi.bench.figure.DecisionTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds and runs the manual's example of a backend, with the manual's commands. */
 @Tag("slow")
 @Tag("harness")
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class ExampleBackendTest {
   @TempDir Path temp;
   private Rvi rvi;

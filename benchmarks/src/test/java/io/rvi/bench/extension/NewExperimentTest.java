@@ -9,10 +9,8 @@ import io.rvi.bench.report.Analysis;
 import io.rvi.bench.testing.Reports;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -20,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * command.
  */
 @Tag("slow")
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("thorough")
 final class NewExperimentTest {
   private static final String OPTIONS =
       " -P experiment=first-append -P firstAppends=7 -P backend=memory -P topology=embedded"

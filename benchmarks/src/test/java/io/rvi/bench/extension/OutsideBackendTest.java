@@ -14,18 +14,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests backends that the harness, its nodes and JMH can load only through {@code backendPath}. */
 @Tag("slow")
 @Tag("harness")
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class OutsideBackendTest {
   @TempDir Path temp;
   private Rvi rvi;

@@ -28,8 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks that every fault takes effect on stub nodes, heals, and leaves nothing behind. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("thorough")
 class StubFaultsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   @TempDir static Path base;
 

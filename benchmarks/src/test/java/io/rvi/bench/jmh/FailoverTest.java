@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.finding.OutageFinding;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs one iteration of the benchmark in the same way as JMH does. */
+@Tag("slow")
 final class FailoverTest {
   @TempDir private Path directory;
 

@@ -14,18 +14,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Holds the flushes that the simulated disk charges against those that reach a loop device. */
 @Tag("clusters")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 final class DeviceFlushesTest {
   private static final int NODES = 3;
   private static final int APPENDS = 200;

@@ -17,10 +17,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * writes to blocks that the image has not allocated yet are lost.
  */
 @Tag("clusters")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class FailedFsyncTest {
   private static final int RECORD_BYTES = 65_536;
 

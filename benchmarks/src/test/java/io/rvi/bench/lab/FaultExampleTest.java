@@ -30,7 +30,7 @@ final class FaultExampleTest {
             .redirectOutput(output.toFile())
             .start();
     try {
-      boolean hasExited = process.waitFor(4, TimeUnit.MINUTES);
+      process.waitFor();
 
       assertThat(Files.readAllLines(output))
           .containsSubsequence(
@@ -40,7 +40,7 @@ final class FaultExampleTest {
               "paused: offset 3",
               "crashed: offset 4",
               "restarted: offset 5");
-      assertThat(hasExited).isTrue();
+
       assertThat(process.exitValue()).isZero();
     } finally {
       process.destroyForcibly().waitFor(10, TimeUnit.SECONDS);

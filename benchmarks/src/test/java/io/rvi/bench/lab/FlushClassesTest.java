@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * the test freezes the outer file system that holds the image of the nodes' file system.
  */
 @Tag("clusters")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class FlushClassesTest {
   private static final String ONE_MINUTE = "60s";
 
@@ -46,9 +44,9 @@ class FlushClassesTest {
       Cluster cluster =
           lab.start(ClusterSpec.of(backend, 3, Topology.EMBEDDED).withSettings(settings));
       LogClient client = cluster.connect("client", Map.of("request.deadline", ONE_MINUTE));
-      client.createTopic("t", 1, 3).get(1, TimeUnit.MINUTES);
+      client.createTopic("t", 1, 3).get();
       ReplicatedLog log = client.open("t", 0);
-      assertThat(log.append(new byte[100]).get(1, TimeUnit.MINUTES).offset()).isZero();
+      assertThat(log.append(new byte[100]).get().offset()).isZero();
       // Sync first. Otherwise a write could wait for a file system journal commit that is in
       // progress.
       Commands.run("sync", "-f", volumes.disk().mountPoint().toString());
@@ -61,7 +59,7 @@ class FlushClassesTest {
 
         // then
         if (flush == Flush.NONE) {
-          append.get(20, TimeUnit.SECONDS);
+          append.get();
         } else {
           assertThatThrownBy(() -> append.get(1, TimeUnit.SECONDS))
               .isInstanceOf(TimeoutException.class);
@@ -69,7 +67,7 @@ class FlushClassesTest {
       } finally {
         volumes.below().thaw();
       }
-      append.get(1, TimeUnit.MINUTES);
+      append.get();
     }
   }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs two clusters in the same set of JVMs. */
 @Tag("slow")
+@Tag("thorough")
 final class GuestClusterTest {
   @TempDir private Path directory;
 

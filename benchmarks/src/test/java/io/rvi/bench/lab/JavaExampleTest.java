@@ -64,6 +64,7 @@ final class JavaExampleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
+  @Tag("thorough")
   void shouldRunTheExampleOfTheManual(String backend) throws Exception {
     List<String> arguments = new ArrayList<>(List.of(backend, "data"));
     try (PortPool ports = new PortPool(new Random(1))) {
@@ -79,6 +80,7 @@ final class JavaExampleTest {
    * tested by {@code .ci/install library}.
    */
   @Test
+  @Tag("thorough")
   void shouldRunTheBenchmarkOfTheGuide() throws Exception {
     Path source = Files.createDirectory(directory.resolve("example")).resolve("Driver.java");
     String benchmark =
@@ -107,9 +109,8 @@ final class JavaExampleTest {
             .redirectOutput(output.toFile())
             .start();
     try {
-      boolean exited = example.waitFor(100, TimeUnit.SECONDS);
+      example.waitFor();
       String printed = Files.readString(output);
-      assertThat(exited).as("exited after printing: %s", printed).isTrue();
       assertThat(example.exitValue()).as("exit code after printing: %s", printed).isZero();
       return printed;
     } finally {

@@ -12,14 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,7 +29,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("clusters")
 @Tag("harness")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class KilledHarnessTest {
   private static final Pattern PORT = Pattern.compile("127\\.0\\.0\\.1:(\\d{4,5})|\"port\":(\\d+)");
 

@@ -63,6 +63,7 @@ class LabTest {
    * test's classes are in directories.
    */
   @Test
+  @Tag("thorough")
   void shouldStartServersAsEverWhereClassesCannotBeShared() throws Exception {
     try (Lab lab = Lab.open(base)) {
       assertThat(lab.shareClasses()).isFalse();
@@ -86,6 +87,7 @@ class LabTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldFreezeAndThawAProcess() throws Exception {
     try (Lab lab = Lab.open(base)) {
       Cluster cluster = lab.start(ClusterSpec.of("stub", 2, Topology.PROCESSES));
@@ -103,6 +105,7 @@ class LabTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldRunAnEnsembleOfThreeZooKeeperServersThatFollowsFailureDetection() throws Exception {
     try (Lab lab = Lab.open(base)) {
       Cluster cluster =
@@ -169,6 +172,7 @@ class LabTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldReportAnEarlyDeathWithTheEndOfTheLog() throws Exception {
     List<Long> before = childProcesses();
     try (Lab lab = Lab.open(base)) {
@@ -192,6 +196,7 @@ class LabTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldNotReportANodeAsFailedBecauseItPausedForSeconds() throws Exception {
     try (Lab lab = Lab.open(base)) {
       Cluster cluster = lab.start(stub(Topology.PROCESSES, "fine"));
@@ -211,6 +216,7 @@ class LabTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldReportANodeThatDiedByItself() throws Exception {
     try (Lab lab = Lab.open(base)) {
       Cluster cluster = lab.start(stub(Topology.PROCESSES, "fine"));
@@ -228,6 +234,7 @@ class LabTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldCloseWhatIsOpenWithTheLab() throws Exception {
     List<Long> before = childProcesses();
     StubClient client;

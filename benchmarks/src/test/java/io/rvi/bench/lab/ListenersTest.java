@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("clusters")
 @Tag("reference")
-@Timeout(300)
 @EnabledOnOs(
     value = OS.LINUX,
     architectures = {"amd64", "aarch64"})

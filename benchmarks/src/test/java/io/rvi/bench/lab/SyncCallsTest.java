@@ -22,11 +22,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -38,7 +36,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * but cannot detect an fsync that nothing waits for.
  */
 @Tag("clusters")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 final class SyncCallsTest {
   private static final int NODES = 3;
   private static final int APPENDS = 50;

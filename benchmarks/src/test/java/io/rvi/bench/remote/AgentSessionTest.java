@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * .ci/hosts}.
  */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 final class AgentSessionTest {
   private static final HostSpec.Login LOGIN = new HostSpec.Login("", "2222", "/keys/my key");
   private static final String JAVA_HOME = System.getProperty("java.home");
@@ -136,7 +137,7 @@ final class AgentSessionTest {
 
       session.abort();
 
-      assertThat(child.onExit().get(30, TimeUnit.SECONDS).isAlive()).isFalse();
+      assertThat(child.onExit().get().isAlive()).isFalse();
     }
   }
 

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that text from the user is never interpreted as code or as an option. The remote command
  * runs in a real local shell.
  */
+@Tag("slow")
 final class SshCommandTest {
   private static final HostSpec.Login LOGIN = new HostSpec.Login("", "", "");
   private static final HostSpec PLAIN = new HostSpec("a", LOGIN, "", "~", "java", false);
@@ -145,7 +146,7 @@ final class SshCommandTest {
       shell.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
       shell.getOutputStream().flush();
 
-      assertThat(shell.waitFor(60, TimeUnit.SECONDS)).isTrue();
+      shell.waitFor();
       assertThat(home.resolve("rvi-work/cache")).isEmptyDirectory();
     } finally {
       shell.destroyForcibly();

@@ -243,6 +243,7 @@ final class PublishedReviewTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldChartOnlyMediansIfTheRunHasNoReliableP99() throws IOException {
     Survival zone = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);
 
@@ -255,6 +256,7 @@ final class PublishedReviewTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldWriteOnePageForOtherReadersAndTheRestInAnAppendix() throws IOException {
     Survival zone = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);
 

@@ -29,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Checks a bundle's HTML report in a browser: wide and narrow, light and dark, and printed. */
 @Tag("slow")
+@Tag("thorough")
 final class ReportInBrowserTest {
   private static final int WIDE = 1280;
   private static final int DRAWINGS = 9;

@@ -24,6 +24,7 @@ import org.openqa.selenium.WebElement;
 
 /** Tests a report's first screen and its downloads in a browser, mostly with measured data. */
 @Tag("slow")
+@Tag("thorough")
 final class ReportLayoutTest {
   private static final int SCREEN_HEIGHT = 900;
   static final String CLIPPED_TABLES =

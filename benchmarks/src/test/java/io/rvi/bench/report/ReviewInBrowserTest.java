@@ -38,6 +38,7 @@ import org.openqa.selenium.logging.LogType;
 
 /** Tests the results page in a browser: its controls, its URL and its citations. */
 @Tag("slow")
+@Tag("thorough")
 final class ReviewInBrowserTest {
   private static final int CASES = 300;
 

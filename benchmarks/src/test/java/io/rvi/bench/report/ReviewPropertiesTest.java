@@ -337,6 +337,7 @@ final class ReviewPropertiesTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldQuoteAndDrawNoStarvedTime() throws IOException {
     StarvedTimes starved = StarvedTimes.ofPublished();
     for (Page page : PAGES) {

@@ -97,6 +97,7 @@ final class StoredReportsTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldNameEveryLossAndKeepEveryChartOfThePublishedRuns() throws IOException {
     int losses = 0;
     for (String id : new BundleIndex(Checkout.RESULTS).published().orElseThrow()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.properties.HasAnnotations;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Checks the tests of all modules against the suites that {@code .ci/run} runs. */
 @Tag("slow")
@@ -25,9 +27,14 @@ final class SuitesTest {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final Path CONTRACT =
       ROOT.resolve("common-api/target/test-classes/io/rvi/contract");
+
+  /** The POM's {@code tests.timeout}. */
+  private static final int TIMEOUT_MINUTES = 15;
+
   private static final Set<DeclaredCase> CASES = new LinkedHashSet<>();
   private static final Set<String> DECLARED = new LinkedHashSet<>();
   private static final List<Suite> SUITES = new ArrayList<>();
+  private static final List<String> HASTY = new ArrayList<>();
 
   @BeforeAll
   static void readSuitesAndTests() throws Exception {
@@ -45,6 +52,11 @@ final class SuitesTest {
       for (JavaClass type : read(module)) {
         DeclaredCase.runBy(type).forEach(CASES::add);
         DeclaredCase.declaredBy(type).forEach(DECLARED::add);
+        if (Stream.<HasAnnotations<?>>concat(Stream.of(type), type.getMethods().stream())
+            .flatMap(one -> one.tryGetAnnotationOfType(Timeout.class).stream())
+            .anyMatch(own -> own.unit().toMinutes(own.value()) < TIMEOUT_MINUTES)) {
+          HASTY.add(type.getName());
+        }
       }
     }
   }
@@ -54,10 +66,8 @@ final class SuitesTest {
     return ArchConfiguration.withThreadLocalScope(
         configuration -> {
           // By default, ArchUnit would also read every class that the tests use.
-          for (String use : List.of("MemberTypes", "AccessesToTypes")) {
-            configuration.setProperty(
-                "import.dependencyResolutionProcess.maxIterationsFor" + use, "0");
-          }
+          configuration.setProperty(
+              "import.dependencyResolutionProcess.maxIterationsForAccessesToTypes", "0");
           return new ClassFileImporter().importPaths(module, CONTRACT);
         });
   }
@@ -87,6 +97,11 @@ final class SuitesTest {
   }
 
   @Test
+  void shouldGiveNoTestLessTimeThanTheBuildDoes() {
+    assertThat(HASTY).as("a busy machine can exceed their @Timeout; remove it").isEmpty();
+  }
+
+  @Test
   void shouldHaveTestsInEverySuite() {
     assertThat(SUITES)
         .allMatch(suite -> CASES.stream().anyMatch(test -> suite.selects(test.tags())));
@@ -112,11 +127,12 @@ final class SuitesTest {
 
   @Test
   void shouldFindInheritedAndNestedTestsWithAllTheirTags() {
-    assertThat(suitesOfClass("IsrContractTest")).containsExactly(Suite.VERIFY);
-    assertThat(suitesOfClass("RaftContractTest")).containsExactly(Suite.VERIFY);
+    assertThat(suitesOfClass("IsrContractTest")).containsOnly(Suite.VERIFY, "gate");
+    assertThat(suitesOfClass("RaftContractTest")).containsOnly(Suite.VERIFY, "gate");
+    assertThat(suitesOfClass("ArchitectureTest")).containsExactly("gate");
     assertThat(suitesOfClass("ReplicaLogTest")).containsExactly("gate");
     assertThat(suitesOfClass("RaftFaultsTest")).containsExactly("faults");
-    assertThat(suitesOfClass("RefusedLoadTest")).containsOnly("gate", "harness");
+    assertThat(suitesOfClass("RefusedLoadTest")).containsOnly("gate", "thorough", "harness");
     assertThat(suitesOfClass("ProcessesKafkaContractTest")).containsOnly("reference", "nightly");
     assertThat(suitesOfClass("PackageOrderTest")).containsExactly(Suite.VERIFY);
   }

@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the progress line of a run on a terminal, mostly in simulated time. */
+@Tag("slow")
 final class ProgressLineTest {
   private final ProgressLine line = new ProgressLine(at(0));
 

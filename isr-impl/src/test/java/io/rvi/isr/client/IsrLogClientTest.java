@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -92,12 +91,12 @@ class IsrLogClientTest {
   }
 
   private static long offset(CompletableFuture<Appended> append) throws Exception {
-    return append.get(60, TimeUnit.SECONDS).offset();
+    return append.get().offset();
   }
 
   private static LogException failure(CompletableFuture<?> future) throws Exception {
     try {
-      future.get(60, TimeUnit.SECONDS);
+      future.get();
     } catch (ExecutionException e) {
       return (LogException) Objects.requireNonNull(e.getCause());
     }
@@ -474,7 +473,7 @@ class IsrLogClientTest {
     List.of(one, two).forEach(node -> node.lead(1, 9));
     one.highWatermark(10);
     ReplicatedLog log = described(patient()).open("t", 0);
-    log.highWatermark(Consistency.COMMITTED).get(60, TimeUnit.SECONDS);
+    log.highWatermark(Consistency.COMMITTED).get();
 
     List.of(one, two).forEach(node -> node.lead(1, 3));
     one.highWatermark(4);
@@ -489,7 +488,7 @@ class IsrLogClientTest {
    */
   private static IsrLogClient described(IsrLogClient client) throws Exception {
     for (int i = 0; i < 3; i++) {
-      client.describe("t").get(60, TimeUnit.SECONDS);
+      client.describe("t").get();
     }
     return client;
   }
@@ -538,12 +537,12 @@ class IsrLogClientTest {
     // given
     ReplicatedLog log = log();
     one.highWatermark(10);
-    assertThat(log.highWatermark(Consistency.COMMITTED).get(60, TimeUnit.SECONDS)).isEqualTo(10);
+    assertThat(log.highWatermark(Consistency.COMMITTED).get()).isEqualTo(10);
 
     // when a lagging replica responds
     one.highWatermark(4);
 
     // then
-    assertThat(log.highWatermark(Consistency.COMMITTED).get(60, TimeUnit.SECONDS)).isEqualTo(10);
+    assertThat(log.highWatermark(Consistency.COMMITTED).get()).isEqualTo(10);
   }
 }

@@ -8,15 +8,16 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that an abandoned handle stays closed. */
+@Tag("slow")
 final class AbandonableZooKeeperTest {
   private static final int TIMEOUT_MS = 20_000;
 
@@ -41,7 +42,7 @@ final class AbandonableZooKeeperTest {
               event -> {},
               FastReconnectHostProvider.forNewSession(
                   new Pausing(server, connecting, resume), TIMEOUT_MS));
-      Thread connection = connecting.get(1, TimeUnit.MINUTES);
+      Thread connection = connecting.get();
 
       // when
       CompletableFuture<Boolean> isStillInterrupted = new CompletableFuture<>();
@@ -71,8 +72,7 @@ final class AbandonableZooKeeperTest {
       if (interrupt != Interrupt.NEVER) {
         Eventually.until(() -> "the client's thread ends", () -> !connection.isAlive());
       }
-      assertThat(isStillInterrupted.get(1, TimeUnit.MINUTES))
-          .isEqualTo(interrupt != Interrupt.NEVER);
+      assertThat(isStillInterrupted.get()).isEqualTo(interrupt != Interrupt.NEVER);
       assertThat(connection.isAlive()).isFalse();
       assertThat(handle.getState().isAlive()).isFalse();
     } finally {
@@ -95,7 +95,7 @@ final class AbandonableZooKeeperTest {
       handle.create("/alive", new byte[0], new ArrayList<>(Paths.OPEN), CreateMode.EPHEMERAL);
 
       // The client changes its state under this lock, so it stays connected throughout the block.
-      synchronized (connecting.get(1, TimeUnit.MINUTES)) {
+      synchronized (connecting.get()) {
         Thread.currentThread().interrupt();
         handle.abandon();
         assertThat(Thread.interrupted()).isTrue();

@@ -16,6 +16,7 @@ import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.client.HostProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a node's first start on an ensemble that is far away, or that an operator has prepared. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class FirstStartTest {
   private LocalZooKeeper zooKeeper;
 

@@ -19,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +86,7 @@ final class Participant implements CoordinationListener, AutoCloseable {
   }
 
   UUID start() {
-    return coordination.start().orTimeout(20, TimeUnit.SECONDS).join();
+    return coordination.start().join();
   }
 
   /** The id of the current or most recent session, or 0 before the first. */
@@ -102,7 +101,7 @@ final class Participant implements CoordinationListener, AutoCloseable {
     Eventually.until(
         () -> "a known outcome",
         () -> {
-          last.set(begin(write).orTimeout(20, TimeUnit.SECONDS).join());
+          last.set(begin(write).join());
           return !(last.get() instanceof WriteOutcome.Unknown);
         });
     return Objects.requireNonNull(last.get());

@@ -17,7 +17,6 @@ import java.util.Collections;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.zookeeper.ZooDefs;
@@ -104,7 +103,7 @@ final class RefusedRequestTest {
       CompletableFuture<VersionedState> read = new CompletableFuture<>();
       node.loop.execute(() -> node.coordination.readState(PARTITION, read::complete));
 
-      assertThat(read.orTimeout(20, TimeUnit.SECONDS).join().version()).isZero();
+      assertThat(read.join().version()).isZero();
       assertThat(throttle.seen).hasValue(3);
     }
   }
@@ -203,7 +202,7 @@ final class RefusedRequestTest {
         () ->
             node.coordination.whenInStep(
                 () -> inStep.complete(true), () -> inStep.complete(false)));
-    return inStep.orTimeout(20, TimeUnit.SECONDS).join();
+    return inStep.join();
   }
 
   private Throttle throttle(String operation, String path, int times) {

@@ -11,12 +11,14 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that live nodes keep their sessions, and therefore their ISR membership. See pitfalls Z22
  * and Z23 in the package Javadoc.
  */
+@Tag("slow")
 class SessionKeepingTest {
   private LocalZooKeeper zooKeeper;
 

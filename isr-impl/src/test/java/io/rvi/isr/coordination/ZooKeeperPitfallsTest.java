@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * CoordinationTest}, and Z12 is tested in {@code ReassignmentTest} and {@code
  * ReassignedReplicaTest}.
  */
+@Tag("slow")
 class ZooKeeperPitfallsTest {
   private static final int TICK_MS = 100;
   private static final TopicPartition PARTITION = CoordinationTest.PARTITION;

@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what nodes report about a partition once it is idle. */
+@Tag("slow")
 class DescribeTest {
   private static final String TOPIC = "t";
   private static final int RECORDS = 20;

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests the detection of a hung disk. {@code DiskWatch} runs on a simulated clock, but the disk
  * operations really block.
  */
-@Timeout(60)
 class DiskWatchTest {
   private static final Duration STALL_MAX = Duration.ofSeconds(1);
   private static final Duration LOOK = Duration.ofMillis(20);

@@ -40,7 +40,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -93,7 +92,7 @@ class HostedReplicaTest {
       HostedReplica replica = lone.start(directory, null);
       ReadRequest read = new ReadRequest(TOPIC, 0, 0, 1, Consistency.COMMITTED, 0);
       CompletableFuture<WireClient.Answer> answer = client.ask(HERE, read, null);
-      RequestContext caller = asked.get(10, TimeUnit.SECONDS);
+      RequestContext caller = asked.get();
 
       // when
       lone.onLoop(
@@ -103,7 +102,7 @@ class HostedReplicaTest {
           });
 
       // then
-      assertThat(answer.get(10, TimeUnit.SECONDS).message()).as("lost").isNull();
+      assertThat(answer.get().message()).as("lost").isNull();
       assertThat(lone.onLoop(replica::status).role()).isEqualTo(ReplicaStatus.Role.HALTED);
       assertThat(lone.told()).singleElement().asString().contains("t-0: internal error");
     }

@@ -33,8 +33,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class IsrNodeTest {
   /**
    * A long session timeout. Appends are not retried here, so a session must expire only when a test

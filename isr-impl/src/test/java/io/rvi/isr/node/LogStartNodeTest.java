@@ -22,9 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a cluster in which retention deletes the oldest records. */
+@Tag("slow")
 class LogStartNodeTest {
   private static final LogSettings KEEPS_LITTLE =
       new LogSettings(2 << 10, 256, new Retention(4 << 10, Long.MAX_VALUE, 0));

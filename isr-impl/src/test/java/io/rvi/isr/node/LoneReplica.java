@@ -24,7 +24,6 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one replica on an event loop, without a node or cluster around it. */
@@ -138,7 +137,7 @@ final class LoneReplica implements AutoCloseable {
   }
 
   <T> T onLoop(Callable<T> work) throws Exception {
-    return loop.submit(work).get(10, TimeUnit.SECONDS);
+    return loop.submit(work).get();
   }
 
   @Override

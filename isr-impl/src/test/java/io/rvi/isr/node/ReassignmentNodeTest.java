@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests what a reassignment changes on disk, and how it copes with node and controller failures.
  */
+@Tag("slow")
 class ReassignmentNodeTest {
   private static final String TOPIC = "t";
 

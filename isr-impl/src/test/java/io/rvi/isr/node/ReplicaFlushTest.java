@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,7 +66,7 @@ class ReplicaFlushTest {
           () ->
               client.append(HERE, TOPIC, 0, "first").join().message()
                   instanceof ClientMessage.ProduceReply);
-      RequestContext caller = asked.get(10, TimeUnit.SECONDS);
+      RequestContext caller = asked.get();
       int before = pieces.get();
       long end = replica.log().endOffset();
 

@@ -65,7 +65,7 @@ final class Mutant {
   }
 
   /** Applies a mutation's edits and returns the changed sources, keyed by file. */
-  private static Map<String, String> mutated(Mutation mutation) {
+  static Map<String, String> mutated(Mutation mutation) {
     Map<String, String> sources = new LinkedHashMap<>();
     for (Mutation.Edit edit : mutation.edits()) {
       String source = sources.computeIfAbsent(edit.file(), Mutant::read);

@@ -43,6 +43,7 @@ final class MutationTest {
 
   @ParameterizedTest
   @MethodSource({"mutations", "mutationsOfOwnRules", "mutationsOfChecks"})
+  @Tag("thorough")
   void shouldFindWhatLacksARule(Mutation mutation) {
     assertThat(Mutant.of(mutation).apply(mutation.foundBy()))
         .as("%s survives: %s", mutation, mutation.foundBy())
@@ -50,6 +51,7 @@ final class MutationTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldFindNothingWhereNoRuleLacks() {
     Function<String, String> protocol = Mutant.of(NONE);
 
@@ -68,6 +70,7 @@ final class MutationTest {
     "P11, ISOLATED_LEADER LASTING_CUT ROLLBACK, walks: Liveness",
     "P12, ROLLBACK, walks: G"
   })
+  @Tag("thorough")
   void shouldFindAMutationOnlyWithItsFaults(String id, String faults, String violation) {
     Mutation mutation =
         Mutations.OF_OWN_RULES.stream()
@@ -78,6 +81,12 @@ final class MutationTest {
 
     assertThat(mutant.apply(mutation.foundBy())).contains(violation);
     assertThat(mutant.apply(mutation.foundBy() + " " + faults)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource({"mutations", "mutationsOfOwnRules", "mutationsOfChecks"})
+  void shouldFitTheSource(Mutation mutation) {
+    assertThat(Mutant.mutated(mutation)).isNotEmpty();
   }
 
   @Test

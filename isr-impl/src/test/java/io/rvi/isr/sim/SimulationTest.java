@@ -13,11 +13,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
 final class SimulationTest {
+  @Test
+  void shouldHoldEveryInvariantInAFewWalks() {
+    assertInvariants(1, 40, 3);
+  }
+
+  /** The part {@code faults} of {@code .ci/run} takes ten thousand walks. */
   @ParameterizedTest(name = "{1} walks of {2} replicas from seed {0}")
-  @CsvSource({"1, 1500, 3", "1000001, 1500, 5", "2000001, 400, 2", "3000001, 100, 1"})
+  @CsvSource({"41, 400, 3", "1000001, 200, 5", "2000001, 400, 2", "3000001, 100, 1"})
+  @Tag("slow")
   void shouldHoldEveryInvariant(long seed, int walks, int replicas) {
+    assertInvariants(seed, walks, replicas);
+  }
+
+  private static void assertInvariants(long seed, int walks, int replicas) {
     Simulation.Report report =
         new Simulation(Simulation.Options.of(seed, walks, List.of(replicas))).run();
 
@@ -39,6 +49,7 @@ final class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReplayASeedToTheByte() {
     Simulation simulation = cuttingToHighWatermark(EnumSet.allOf(Fault.class));
     Simulation.Failure first = requireNonNull(simulation.run().failure());
@@ -47,6 +58,7 @@ final class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReportTheFirstViolationAlthoughWalksRunBesideEachOther() {
     Simulation simulation = cuttingToHighWatermark(EnumSet.of(Fault.CUT, Fault.SESSION));
     Simulation.Failure first = requireNonNull(simulation.run().failure());
@@ -57,6 +69,7 @@ final class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFindWhatTruncationToTheHighWatermarkLoses() {
     Simulation simulation = cuttingToHighWatermark(EnumSet.of(Fault.KILL, Fault.LAG_AND_MOVE));
 
@@ -64,6 +77,7 @@ final class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldShrinkALossToOneFault() {
     Simulation simulation = cuttingToHighWatermark(EnumSet.of(Fault.KILL, Fault.MESSAGES));
     Simulation.Failure failure = requireNonNull(simulation.run().failure());
@@ -77,6 +91,7 @@ final class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldCountWhatUncleanElectionsLose() {
     Simulation.Report report =
         new Simulation(

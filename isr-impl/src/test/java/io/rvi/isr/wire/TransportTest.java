@@ -84,7 +84,7 @@ class TransportTest {
     }
 
     String await() throws Exception {
-      return end.get(30, TimeUnit.SECONDS);
+      return end.get();
     }
 
     Throwable failure() throws Exception {
@@ -229,7 +229,7 @@ class TransportTest {
     long startNanos = System.nanoTime();
     while (true) {
       End end = ask(client, link, QUESTION, 0);
-      end.end.exceptionally(failure -> "").get(30, TimeUnit.SECONDS);
+      end.end.exceptionally(failure -> "").get();
       if (!end.end.isCompletedExceptionally()) {
         break;
       }
@@ -348,7 +348,7 @@ class TransportTest {
     End end = ask(client, link(client, "c", 1, TIMEOUT_NANOS), QUESTION, 0);
 
     // then
-    client.eventLoop().submit(() -> {}).get(10, TimeUnit.SECONDS);
+    client.eventLoop().submit(() -> {}).get();
     answer.complete(InetAddress.getLoopbackAddress());
     assertThat(end.await()).isEqualTo("READ_REPLY 0");
   }
@@ -384,7 +384,7 @@ class TransportTest {
     End end = ask(client, link(client, "c", 1, TIMEOUT_NANOS), QUESTION, 0);
 
     // then
-    Connection connection = asked.get(30, TimeUnit.SECONDS);
+    Connection connection = asked.get();
     Eventually.until(() -> "it takes nothing more", () -> on(connection, connection::isStuck));
     assertThat(on(connection, () -> connection.hasRoom(1))).isEqualTo(answers > 1);
 

@@ -22,6 +22,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
 import org.apache.ratis.thirdparty.io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Tests properties of the frame encoding with seeded random messages, split points and corruption.
  */
+@Tag("slow")
 final class FrameTest {
   private static final int BODY_BYTES_MAX = 8_192;
   private static final List<Frame.Kind> KINDS = List.of(Frame.Kind.values());

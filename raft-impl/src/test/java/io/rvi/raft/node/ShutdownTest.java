@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a node shuts down only once, however many callers request it. */
 final class ShutdownTest {
-  private static final long WAIT_MAX_S = 30;
 
   /** A timeout that never expires during a test. */
   private static final Duration FOR_EVER = Duration.ofDays(1);
@@ -38,14 +36,14 @@ final class ShutdownTest {
                       QueuedWrites.await(List.of(hanging()), FOR_EVER, shutdown::isHurried);
                       over.set(true);
                     }));
-    assertThat(begun.await(WAIT_MAX_S, TimeUnit.SECONDS)).isTrue();
+    begun.await();
 
     // when
     shutdown.atOnce(() -> over.set(false));
 
     // then
     assertThat(over).isTrue();
-    closing.get(WAIT_MAX_S, TimeUnit.SECONDS);
+    closing.get();
   }
 
   @Test

@@ -29,10 +29,12 @@ import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class HandOverTest {
   private static final RaftPeerId SELF = RaftPeerId.valueOf("n1");
   private static final RaftPeerId TWO = RaftPeerId.valueOf("n2");

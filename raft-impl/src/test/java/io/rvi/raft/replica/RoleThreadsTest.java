@@ -37,14 +37,16 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Closes a real single-voter group while one of its role changes is paused halfway. */
+@Tag("slow")
 final class RoleThreadsTest {
-  private static final Duration WAIT_MAX = Duration.ofSeconds(30);
+  private static final Duration WAIT_MAX = Duration.ofMinutes(3);
 
   private final Endpoint endpoint = FreePorts.next();
   private final RaftGroupId group = RaftGroupId.valueOf(UUID.randomUUID());

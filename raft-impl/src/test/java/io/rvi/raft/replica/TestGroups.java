@@ -9,7 +9,7 @@ import org.apache.ratis.util.LifeCycle;
 
 /** Lets tests that run Ratis without a node close its groups as a node does. */
 public final class TestGroups {
-  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+  private static final Duration WAIT_MAX = Duration.ofMinutes(3);
 
   private TestGroups() {}
 

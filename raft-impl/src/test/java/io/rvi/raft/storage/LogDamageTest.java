@@ -22,7 +22,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -211,7 +210,6 @@ final class LogDamageTest {
    * Here an unbounded search would checksum over a million candidates of 2 MiB each.
    */
   @Test
-  @Timeout(60)
   void shouldGiveUpOnTooManyBytesThatLookLikeEntries() throws IOException {
     // given a torn write full of bytes that look like entry headers, each with a length of 2 MiB,
     // term 127 and index 127

@@ -81,10 +81,7 @@ public record Citation(Bundle bundle) {
     String id = key() + "#" + figure.id();
     String form = "%s" + source(id);
     return of(
-        style,
-        id,
-        form,
-        CitationText.of(bundle, basis, figure, meaning, LENGTH_LIMIT - form.length()));
+        style, id, form, CitationText.of(basis, figure, meaning, LENGTH_LIMIT - form.length()));
   }
 
   private String of(Style style, String id, String textForm, String finding) {

@@ -51,8 +51,7 @@ final class CitationText {
    * if the run is invalid or violated a guarantee. If the text is too long, conditions and caveats
    * are dropped, but nothing else is.
    */
-  static String of(
-      Bundle bundle, FigureBasis basis, CitedFigure figure, String meaning, int lengthMax)
+  static String of(FigureBasis basis, CitedFigure figure, String meaning, int lengthMax)
       throws BundleException {
     CitedFigure shown = figure.with(figure.figure().rounded());
     String[] sentences = oneLine(meaning).split("\\. ", 2);
@@ -92,7 +91,7 @@ final class CitationText {
     List<String> caveats = phrases(citing.caveats().stream().map(PlainWords::of).toList());
 
     String superseded =
-        basis.correction(figure).map(text -> "; " + text).orElse("") + superseded(bundle);
+        basis.correction(figure).map(text -> "; " + text).orElse("") + basis.superseded();
     return fit(
         () ->
             (value + " (" + String.join("; ", details) + ")")
@@ -127,7 +126,7 @@ final class CitationText {
     return list(": ", "; ", caveats).replace(" " + validity + ", ", " ");
   }
 
-  private static String superseded(Bundle bundle) throws BundleException {
+  static String superseded(Bundle bundle) throws BundleException {
     return bundle.supersededBy().map(key -> "; superseded by " + key).orElse("");
   }
 

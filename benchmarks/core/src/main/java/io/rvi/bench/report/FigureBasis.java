@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the sample, conditions and caveats behind each figure of a bundle. This class reads
@@ -36,6 +37,9 @@ public final class FigureBasis {
 
   private final CitingRule rule;
   private final RecordedConditions run;
+
+  /** Reading the index costs more than a citation, so it is read once, and only for a citation. */
+  private @Nullable String superseded;
 
   /** Reads what the bundle stores about its figures. */
   public FigureBasis(Bundle bundle) throws BundleException {
@@ -209,5 +213,12 @@ public final class FigureBasis {
 
   Citing citing(CitedFigure figure) {
     return rule.judge(figure);
+  }
+
+  String superseded() throws BundleException {
+    if (superseded == null) {
+      superseded = CitationText.superseded(bundle);
+    }
+    return superseded;
   }
 }

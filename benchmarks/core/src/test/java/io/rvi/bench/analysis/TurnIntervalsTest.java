@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,16 +32,21 @@ final class TurnIntervalsTest {
 
   private final Random random = new Random(1);
 
+  @Test
+  void shouldCoverTheP99AndTheMedianOfUsualForks() {
+    shouldCoverTheP99AndTheMedianOfForksThatStopWhenTheyKnowTheirTail(2, 0.04, 0.07, 0.05, 2, 160);
+  }
+
   @ParameterizedTest
   @CsvSource({
     // forks, their deviation, that of turns, turns with a stall, limit over p99, useful runs
     "2, 0.02, 0.07, 0,    1, 190",
-    "2, 0.04, 0.07, 0.05, 2, 160",
     "2, 0.04, 0.07, 0.2,  2, 0",
     "2, 0.1,  0.05, 0,    1, 100",
     "2, 0.2,  0.18, 0.1,  3, 150",
     "3, 0.2,  0.18, 0,    1, 0"
   })
+  @Tag("thorough")
   void shouldCoverTheP99AndTheMedianOfForksThatStopWhenTheyKnowTheirTail(
       int forks, double ofForks, double ofTurns, double stalls, double limitFactor, int usefulMin) {
     SimulatedDesign design = new SimulatedDesign(ofForks, ofTurns, stalls);

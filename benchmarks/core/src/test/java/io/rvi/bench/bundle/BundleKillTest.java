@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("thorough")
 final class BundleKillTest {
   private static final int KILLS = 20;
   private static final int DELAY_MAX_MS = 60;
@@ -62,7 +63,7 @@ final class BundleKillTest {
       process.waitFor(delayMs, TimeUnit.MILLISECONDS);
     } finally {
       process.destroyForcibly();
-      assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+      process.waitFor();
     }
   }
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * run as separate processes.
  */
 @Tag("slow")
+@Tag("thorough")
 class SurvivorProbeTest {
   private static final Duration MAX = Duration.ofSeconds(60);
 

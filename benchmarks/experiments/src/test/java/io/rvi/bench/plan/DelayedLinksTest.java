@@ -17,10 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests a cell whose nodes run as separate processes and communicate over delayed links. */
 @Tag("clusters")
 @Tag("harness")
-@Timeout(value = 2, unit = TimeUnit.MINUTES)
 class DelayedLinksTest {
   @TempDir private Path directory;
 

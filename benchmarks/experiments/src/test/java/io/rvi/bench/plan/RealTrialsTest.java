@@ -40,10 +40,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +52,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("clusters")
 @Tag("harness")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class RealTrialsTest {
   private static final Topology TOPOLOGY = Topology.PROCESSES;
   private static final LoadSpec LOAD_SPEC =

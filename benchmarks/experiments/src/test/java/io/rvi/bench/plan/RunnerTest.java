@@ -104,6 +104,7 @@ class RunnerTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldMeasureThatAnInSyncSetOfThreeSurvivesTwoCrashes() throws Exception {
     Cell cell = memory("memory", 3, "in-sync");
     Plan plan = Plans.of("test", 2, 1, SHORT, List.of(cell), null);

@@ -244,6 +244,7 @@ final class VoidTrialsTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldVoidARollingRestartWhoseNodesAreTooSlowToShowAStop() throws Exception {
     OutageFinding.Trial trial = rollingRestart(FlawedBackends.StallsAfterAStop.NAME);
 

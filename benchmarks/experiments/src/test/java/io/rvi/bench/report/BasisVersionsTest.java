@@ -46,6 +46,7 @@ final class BasisVersionsTest {
     DISTANCE + ", 2",
     JMH + ", 2"
   })
+  @Tag("thorough")
   void shouldStoreTheContextThatIsInferredForAnEarlierVersion(String id, int version)
       throws IOException {
     Bundle old = copy(id);
@@ -62,6 +63,7 @@ final class BasisVersionsTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldCiteAPowerLossAsBeforeAndVerifyIt() throws IOException {
     Bundle old = copy(POWER_LOSSES);
     List<String> before = citations(old);

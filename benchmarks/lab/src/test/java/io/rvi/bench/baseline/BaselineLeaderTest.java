@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plays the client and the follower of a leader whose fsyncs end only when the test says so. */
+@Tag("slow")
 final class BaselineLeaderTest {
   private static final int RECORD_BYTES = 100;
 

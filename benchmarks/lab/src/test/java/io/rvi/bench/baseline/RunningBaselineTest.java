@@ -24,12 +24,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the baseline's open loop against real processes. */
+@Tag("slow")
 final class RunningBaselineTest {
   private static final Duration SHORT = Duration.ofMillis(200);
   private static final Arrivals ARRIVALS = new Arrivals.Constant(1_000);

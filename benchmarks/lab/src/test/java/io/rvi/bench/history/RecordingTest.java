@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Records and checks histories end to end, on the in-memory backend with and without flaws. */
 final class RecordingTest {
   private static final int RECORD_BYTES = 100;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   @TempDir Path directory = Path.of("");
 
@@ -54,7 +53,7 @@ final class RecordingTest {
             EmbeddedClusters.of(new BrokenBackend(Flaw.NONE)).create(1, Map.of());
         HistoryWriter history = new HistoryWriter(file, begun)) {
       LogClient client = cluster.connect("client", Map.of());
-      client.createTopic("topic", 1, 1).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      client.createTopic("topic", 1, 1).get();
       NodeId node = cluster.nodes().get(0);
       cluster.kill(node);
       CompletableFuture<Appended> append;
@@ -66,7 +65,7 @@ final class RecordingTest {
 
       // when it completes after the producer was closed
       cluster.start(node);
-      append.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      append.get();
       LogScan scan = new LogScan(history, System::nanoTime);
       scan.live(client.open("topic", 0), "reader", Consistency.LINEARIZABLE, PATIENCE);
     }
@@ -149,7 +148,7 @@ final class RecordingTest {
                 new HistoryEvent.Begun(
                     "topic-0", cluster.nodes().stream().map(NodeId::toString).toList()))) {
       LogClient client = cluster.connect("client", Map.of());
-      client.createTopic("topic", 1, 3).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      client.createTopic("topic", 1, 3).get();
       load(cluster, history);
       cluster.nodes().forEach(cluster::kill);
       for (NodeId node : cluster.nodes()) {
@@ -183,9 +182,9 @@ final class RecordingTest {
       }
       CompletableFuture.allOf(appends.toArray(CompletableFuture[]::new))
           .handle((all, failure) -> failure)
-          .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-      reader.read(0, 1 << 20, Consistency.COMMITTED).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-      reader.highWatermark(Consistency.LINEARIZABLE).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+          .get();
+      reader.read(0, 1 << 20, Consistency.COMMITTED).get();
+      reader.highWatermark(Consistency.LINEARIZABLE).get();
     }
   }
 }

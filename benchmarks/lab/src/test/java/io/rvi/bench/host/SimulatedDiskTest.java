@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the simulated disk. Asserting a lower bound on a time is safe, because a busy machine can
  * only lengthen a delay.
  */
+@Tag("slow")
 final class SimulatedDiskTest {
   @TempDir private Path temp;
 

@@ -17,9 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class LoopVolumeTest {
   @TempDir Path directory;
 
@@ -122,7 +124,7 @@ class LoopVolumeTest {
     assertThatThrownBy(() -> write.get(300, TimeUnit.MILLISECONDS))
         .isInstanceOf(TimeoutException.class);
     volume().thaw();
-    write.get(20, TimeUnit.SECONDS);
+    write.get();
     assertThat(Files.size(file)).isEqualTo(2_000);
   }
 

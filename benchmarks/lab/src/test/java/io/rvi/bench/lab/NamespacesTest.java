@@ -10,12 +10,14 @@ import io.rvi.spi.server.ServerId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the names and the cleanup of a cluster's network namespaces. */
+@Tag("slow")
 final class NamespacesTest {
   @ParameterizedTest
   @ValueSource(strings = {"c0", "c100", "c999999"})

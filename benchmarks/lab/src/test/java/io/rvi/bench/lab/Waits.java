@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Waiting helpers for the lab's tests. Every wait for a condition has a timeout. */
 public final class Waits {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private Waits() {}

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.jna.NativeLibrary;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -81,6 +80,6 @@ final class PromptThreadTest {
   private static <T> T inThread(Callable<T> task) throws Exception {
     FutureTask<T> future = new FutureTask<>(task);
     new Thread(future, "prompt-thread-test").start();
-    return future.get(10, TimeUnit.SECONDS);
+    return future.get();
   }
 }

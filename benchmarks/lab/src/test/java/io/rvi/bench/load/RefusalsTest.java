@@ -14,12 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests which failures are refusals, and how each kind of loop reacts to them. */
-@Timeout(60)
 final class RefusalsTest {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final Duration DEADLINE = Duration.ofSeconds(10);

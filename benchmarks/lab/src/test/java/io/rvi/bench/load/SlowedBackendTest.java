@@ -7,6 +7,7 @@ import io.rvi.bench.stats.Comparison.Verdict;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * a sigma of 0.6. Each fork is also scaled by its own lognormal factor, which the operations within
  * one fork cannot reveal.
  */
+@Tag("slow")
 final class SlowedBackendTest {
   private static final int FORKS = 10;
   private static final double MEDIAN_NS = 2e6;

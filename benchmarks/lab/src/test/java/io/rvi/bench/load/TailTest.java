@@ -14,11 +14,8 @@ import io.rvi.api.ReplicatedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 final class TailTest {
   /** A log whose record count the test controls. */
   private static final class CountedLog implements ReplicatedLog {
@@ -75,10 +72,10 @@ final class TailTest {
       CompletableFuture<Void> there = tail.read(4);
       CompletableFuture<Void> notYet = tail.read(5);
 
-      there.get(10, TimeUnit.SECONDS);
+      there.get();
       assertThat(notYet).isNotDone();
       log.highWatermark = 6;
-      notYet.get(10, TimeUnit.SECONDS);
+      notYet.get();
       assertThat(tail.read(3)).isDone();
     }
   }
@@ -92,7 +89,7 @@ final class TailTest {
       log.start = 3;
       log.highWatermark = 4;
 
-      kept.get(10, TimeUnit.SECONDS);
+      kept.get();
       assertThatThrownBy(deleted::join).hasCause(log.outOfRange);
       assertThatThrownBy(tail.read(1)::join).hasCause(log.outOfRange);
       assertThat(tail.read(3)).isCompleted();

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
@@ -27,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Checks that the JMH commands in the manual can be parsed, and that their benchmarks and
  * parameters exist. Those of {@code results/reproduce} must plan what their bundles ran.
  */
+@Tag("slow")
 final class DocumentedJmhTest {
   static Stream<DocumentedCommand> commands() throws IOException {
     return DocumentedCommand.all().stream().filter(command -> command.name().equals("jmh"));

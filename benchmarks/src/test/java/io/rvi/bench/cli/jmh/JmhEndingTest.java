@@ -23,11 +23,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +34,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Tests how a JMH command ends on in-memory backends, both with and without a result bundle. */
 @Tag("slow")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class JmhEndingTest {
   /**
    * A command that runs a fixed number of appends, so that even a slow machine reaches the append
@@ -59,6 +56,19 @@ final class JmhEndingTest {
     CRASHES + " -p backend=loses-the-tail, 4, PROMISE BROKEN",
     CRASHES
         + " -p backend=claims-in-sync -p replicas=2 -p settings=memory.replication=majority, 5, contradict",
+    APPENDS + " -p backend=memory -f 1 -jvmArgs -Xunknown, 7, exit code 1"
+  })
+  void shouldExitAsARunDoes(String line, int exitCode, String message) throws IOException {
+    for (boolean writesBundle : List.of(true, false)) {
+      output.reset();
+
+      assertThat(run(line, writesBundle)).as("%s", output).isEqualTo(exitCode);
+      assertThat(output.toString(UTF_8)).contains(message);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     FAILOVER + ", 4, records were lost in Failover",
     // Writes do not resume here, so the iteration fails before the records are read back.
     FAILOVER + ";memory.replication=majority -p replicas=2 -p resumeMaxMs=500, 4, were lost in",
@@ -68,16 +78,12 @@ final class JmhEndingTest {
     "OpenLoopLatency -p backend=fills-up -p topology=embedded -f 0 -p ratePerSecond=2000 -p seconds=1000"
         + " -p warmUpSeconds=0 -p floorSeconds=0, 7, buy a larger disk",
     "AppendThroughput -p backend=fills-up -p topology=embedded -f 1 -wi 0 -r 1000, 7, buy a larger disk",
-    APPENDS + " -p backend=memory -f 1 -jvmArgs -Xunknown, 7, exit code 1",
     APPENDS + " -p backend=memory -f 1 -jvmArgs -Xunknown -foe false -v SILENT, 7, 1 of 1 fork"
   })
-  void shouldExitAsARunDoes(String line, int exitCode, String message) throws IOException {
-    for (boolean writesBundle : List.of(true, false)) {
-      output.reset();
-
-      assertThat(run(line, writesBundle)).as("%s", output).isEqualTo(exitCode);
-      assertThat(output.toString(UTF_8)).contains(message);
-    }
+  @Tag("thorough")
+  void shouldExitAsARunDoesInEveryBenchmark(String line, int exitCode, String message)
+      throws IOException {
+    shouldExitAsARunDoes(line, exitCode, message);
   }
 
   @Test
@@ -92,6 +98,7 @@ final class JmhEndingTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldReportALossThatEndsAnUnforkedBenchmarkEarly() throws Exception {
     // Use a separate process, because in this JVM the failed benchmark's state would outlive the
     // test.
@@ -108,6 +115,7 @@ final class JmhEndingTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("thorough")
   void shouldKeepTheForksThatFinishedBeforeASignal(boolean writesBundle) throws Exception {
     Process process =
         start(APPENDS + " -p backend=memory -i 2 -wf 1 -f 100 -foe false", writesBundle);
@@ -135,6 +143,7 @@ final class JmhEndingTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldPrintALinePerForkOnATerminalAndKeepTheLog() throws Exception {
     String all =
         finish(

@@ -15,9 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * namespaces.
  */
 @Tag("clusters")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class EqualCutsTest {
   private static final long SEED = 3;
   private static final Duration LENGTH = Duration.ofSeconds(20);

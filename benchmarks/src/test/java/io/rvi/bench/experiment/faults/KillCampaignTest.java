@@ -19,7 +19,6 @@ final class KillCampaignTest {
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
   @Tag("clusters")
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void shouldKeepEveryPromiseOverSomeKills(String backend) throws Exception {
     KillCampaign.Result result = KillCampaign.run(backend, KillCampaign.NODES, 12, SEED, directory);
 

@@ -62,7 +62,10 @@ final class DisturbedTimesTest {
     SplittableRandom random = new SplittableRandom(seed.getCurrentRepetition());
     Review review = new Review(List.of(randomRun('a', random), randomRun('b', random)));
     List<String> outputs = new ArrayList<>(List.of(review.index()));
-    outputs.addAll(review.files(requirements(random), new Sentence()).values());
+    // The page holds the answers for all settings of its controls, so few seeds cover it.
+    if (seed.getCurrentRepetition() <= 2) {
+      outputs.addAll(review.files(requirements(random), new Sentence()).values());
+    }
     for (int i = 0; i < 25; i++) {
       Requirements wanted = requirements(random);
       outputs.addAll(review.markdown(wanted, new Sentence()).values());

@@ -30,12 +30,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the log under faults that real servers produce only by chance. */
+@Tag("slow")
 final class KvClientTest {
   private static final Map<String, String> PATIENT = Map.of("request.deadline", "60s");
   private static final Map<String, String> HASTY = Map.of("request.deadline", "1s");

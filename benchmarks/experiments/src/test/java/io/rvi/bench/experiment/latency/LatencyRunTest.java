@@ -148,6 +148,7 @@ final class LatencyRunTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldMeasureEachFlushClassOnItsOwnClusterInTheSameJvms() throws Exception {
     Step step = StepOrder.loadStep(bothFlushClasses("isr"), 0);
     Plan plan = Plans.of("test", 1, 1, LOAD_SPEC, bothFlushClasses("isr"), null);
@@ -179,6 +180,7 @@ final class LatencyRunTest {
 
   @ParameterizedTest
   @CsvSource({",, 4, true", "true,, 0, true", ", true, 2, false"})
+  @Tag("thorough")
   void shouldMeasureOnlyWhatItsScopeAsksFor(
       @Nullable Boolean skipsBaselines,
       @Nullable Boolean onlyLatency,
@@ -309,6 +311,7 @@ final class LatencyRunTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
+  @Tag("thorough")
   void shouldPlaceTopicsTogetherWatchTheNodesAndFailWhenOneIsLost(String backend) throws Exception {
     Map<String, String> patient = Map.of("failureDetection", "3s");
     Cell cell = new Cell(backend, 3, Flush.NONE, 64, Topology.PROCESSES, patient, false);

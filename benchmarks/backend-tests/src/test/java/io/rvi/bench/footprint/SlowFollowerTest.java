@@ -21,10 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * follower would run out of memory and fail appends.
  */
 @Tag("nightly")
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SlowFollowerTest {
   private static final String TOPIC = "slow";
   private static final int RECORD_BYTES = 100;

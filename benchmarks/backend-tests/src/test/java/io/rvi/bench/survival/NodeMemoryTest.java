@@ -33,19 +33,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Makes more data wait at a Raft node than its memory holds, in each of the ways that it can. */
 @Tag("clusters")
-@Timeout(value = 8, unit = TimeUnit.MINUTES)
 class NodeMemoryTest {
   private static final int MIB = 1 << 20;
   private static final int MANY_PARTITIONS = 16;

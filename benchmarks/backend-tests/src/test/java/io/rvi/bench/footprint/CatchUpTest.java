@@ -30,7 +30,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
  * capacity. For comparison, it measures a file copy over a loopback socket under the same load.
  */
 @Tag("nightly")
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class CatchUpTest {
   private static final String TOPIC = "behind";
   private static final int RECORD_BYTES = 1_024;

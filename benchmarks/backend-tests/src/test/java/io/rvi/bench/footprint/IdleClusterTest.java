@@ -17,15 +17,12 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Measures and prints the resource use of an idle three-process ISR cluster. */
 @Tag("clusters")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class IdleClusterTest {
   private static final String TOPIC = "idle";
   private static final int CLIENTS = 1_000;

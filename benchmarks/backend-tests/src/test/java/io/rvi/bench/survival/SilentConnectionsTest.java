@@ -21,12 +21,10 @@ import io.rvi.bench.link.LinkShape;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -34,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
  * those that are only slow.
  */
 @Tag("clusters")
-@Timeout(value = 8, unit = TimeUnit.MINUTES)
 class SilentConnectionsTest {
   private static final int MIB = 1 << 20;
 

@@ -18,14 +18,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a client does not hang when its cluster goes away or a record is too large. */
 @Tag("clusters")
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ClientHangTest {
   private static final int LOOPS = 10;
   private static final int IN_FLIGHT = 1_000;
