@@ -34,7 +34,7 @@ public final class ConditionMarks {
    * The fewest stolen ticks that can cause a warning. The kernel counts in ticks of 10 ms, so a
    * smaller count is too imprecise.
    */
-  private static final long STOLEN_TICKS_MIN = 5;
+  public static final long STOLEN_TICKS_MIN = 5;
 
   private static final double PERCENT = 100;
 

@@ -43,7 +43,7 @@ public record LoadConditions(
    *
    * @param share the stolen share of all CPU time, in the rounds that were not discarded
    * @param repeatedRounds the rounds that were discarded because of too much steal time; always 0
-   *     from rules version 7 on (see {@code Plan.RULES})
+   *     in rules versions 7 to 20 (see {@code Plan.RULES})
    * @param ticks the kernel's counters for the CPUs that the harness may use; null before rules
    *     version 7
    * @param medianPressure the median of the rounds' {@link CpuDemand#pressure}; null before rules

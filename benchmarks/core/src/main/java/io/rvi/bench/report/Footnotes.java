@@ -82,7 +82,7 @@ final class Footnotes {
     return medium == Medium.TERMINAL && withheld.contains(Uncitable.CPU_STARVED)
         ? Optional.of(
             new Paragraph(
-                "To measure those, use more CPUs or lower ratePerSecond (rates, in a sweep)."))
+                "To measure those, use more CPUs or a quieter host, or lower ratePerSecond (rates, in a sweep)."))
         : Optional.empty();
   }
 

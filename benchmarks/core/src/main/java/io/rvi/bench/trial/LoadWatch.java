@@ -74,6 +74,7 @@ final class LoadWatch {
   private long nodesWorkNs;
   private long idleNs;
   private long idleLengthNs;
+  private int stolenTurns;
 
   /**
    * Prepares a watch. If it does not keep the pause logs, which are too large for a long load, the
@@ -168,6 +169,14 @@ final class LoadWatch {
         && (end.collectorMs() > startCollectorMs
             || end.pauseLogs().values().stream()
                 .anyMatch(log -> JvmPauses.of(JvmPauses.SHARED, log).collectorNs() > 0));
+  }
+
+  /** Whether a round is repeated for its steal time. Only a shared JVM's turns are short enough. */
+  boolean repeatsStolen(End end, StolenTurns rule) {
+    boolean isRepeated =
+        cluster.spec().topology() == Topology.SHARED && rule.repeats(end.ticks().since(startTicks));
+    stolenTurns = rule.count();
+    return isRepeated;
   }
 
   private Map<String, ThreadTimes> look() {
@@ -269,7 +278,7 @@ final class LoadWatch {
             ? null
             : new LoadConditions.Steal(
                 ticks.stolenShare(),
-                0,
+                stolenTurns,
                 new LoadConditions.Ticks(
                     ticks.stolen(), ticks.busy(), throttled, CpuQuota.now().cores()),
                 medianPressure()));

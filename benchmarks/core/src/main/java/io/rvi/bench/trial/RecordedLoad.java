@@ -33,8 +33,9 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open loop that keeps a time for every operation. If a replica drops out of a round, or a JVM
- * that all replicas share collects garbage, the round is repeated a limited number of times.
+ * An open loop that keeps a time for every operation. If a replica drops out of a round, a JVM that
+ * all replicas share collects garbage, or the hypervisor takes its CPUs, the round is repeated a
+ * limited number of times.
  */
 final class RecordedLoad implements OpenLoad {
   /** The limit on the appends in flight, expressed in seconds of load at the offered rate. */
@@ -48,6 +49,7 @@ final class RecordedLoad implements OpenLoad {
   private final TopicClients clients;
   private final LoadWatch watch;
   private final LoadAudit audit;
+  private final StolenTurns stolen;
 
   /** Null if the load is too short to be drawn over time. */
   private final @Nullable TimelineRecorder timeline;
@@ -57,6 +59,7 @@ final class RecordedLoad implements OpenLoad {
   private volatile long startEpochMs;
   private volatile Optional<LogException> refusal = Optional.empty();
   private long sent;
+  private int pausedAttempts;
   private Optional<Throwable> firstError = Optional.empty();
 
   /** A round that counts. It has receipts only if the load has consumers. */
@@ -72,6 +75,7 @@ final class RecordedLoad implements OpenLoad {
     this.loadSpec = setup.loadSpec();
     this.clients = setup.clients();
     this.watch = new LoadWatch(setup.cluster(), clients.topic(), true);
+    this.stolen = new StolenTurns(Loads.rounds(loadSpec));
     LoadAudit.Extent extent = group > 1 ? LoadAudit.Extent.SAMPLE : LoadAudit.Extent.ALL;
     this.audit = new LoadAudit(setup.cluster(), clients, setup.cell(), extent, setup.seed());
     int points = (int) Math.min(Timeline.POINTS_MAX, loadSpec.measured().toSeconds());
@@ -105,8 +109,9 @@ final class RecordedLoad implements OpenLoad {
 
   @Override
   public void round() throws TrialException, IOException, InterruptedException {
-    for (int before = rounds.size(), attempt = 1; rounds.size() == before; attempt++) {
-      sent += attemptRound(attempt < PAUSED_ATTEMPTS_MAX).size();
+    pausedAttempts = 0;
+    for (int before = rounds.size(); rounds.size() == before; ) {
+      sent += attemptRound().size();
     }
   }
 
@@ -118,8 +123,7 @@ final class RecordedLoad implements OpenLoad {
     return List.copyOf(turns);
   }
 
-  private OperationLog attemptRound(boolean repeatsIfPaused)
-      throws TrialException, IOException, InterruptedException {
+  private OperationLog attemptRound() throws TrialException, IOException, InterruptedException {
     clients.awaitConsumers(setup.deadline());
     if (rounds.isEmpty()) {
       watch.beforeFirstRound();
@@ -154,9 +158,7 @@ final class RecordedLoad implements OpenLoad {
       boolean counts =
           refusal.isPresent()
               || round.counts().of(Outcome.COMMITTED) < round.intended()
-              || !(dropouts.isEmpty()
-                  ? repeatsIfPaused && watch.pausedAll(end)
-                  : audit.repeats(dropouts));
+              || !(dropouts.isEmpty() ? repeatsDisturbed(end) : audit.repeats(dropouts));
       if (counts) {
         watch.count(end, round.operations().size() - unwatched);
         firstError = firstError.or(running.loop()::firstError);
@@ -172,6 +174,11 @@ final class RecordedLoad implements OpenLoad {
       }
       return round.operations();
     }
+  }
+
+  private boolean repeatsDisturbed(LoadWatch.End end) {
+    return watch.repeatsStolen(end, stolen)
+        || (watch.pausedAll(end) && ++pausedAttempts < PAUSED_ATTEMPTS_MAX);
   }
 
   private void keep(LoadResult round, OpenLoop loop, ReceiveTimes received, List<Sample> samples) {
