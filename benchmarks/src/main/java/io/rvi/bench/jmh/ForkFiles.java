@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -52,6 +53,9 @@ public final class ForkFiles implements InternalProfiler {
 
   /** The {@link Combination#directory} of the running iteration. */
   private static volatile String running = "";
+
+  /** Whether this fork watches its parent. */
+  private static final AtomicBoolean IS_WATCHING = new AtomicBoolean();
 
   private final Places places;
   private final StandIns standIns;
@@ -280,6 +284,18 @@ public final class ForkFiles implements InternalProfiler {
     String own = Combination.directory(benchmark.getBenchmark(), params);
     publish(places.raw().isEmpty() ? places : places.withRaw(Path.of(places.raw(), own)), own);
     OwnDelay.set(places.ownDelay());
+    if (benchmark.getForks() > 0 && IS_WATCHING.compareAndSet(false, true)) {
+      // A killed command cannot end its fork. The exit runs the hooks that stop the nodes.
+      ProcessHandle.current()
+          .parent()
+          .map(ProcessHandle::onExit)
+          .ifPresent(
+              gone -> {
+                var unused =
+                    gone.thenRunAsync(
+                        () -> System.exit(1), task -> new Thread(task, "orphaned-fork").start());
+              });
+    }
   }
 
   private static void publish(Places places, String combination) {

@@ -9,6 +9,7 @@ import io.rvi.bench.bundle.Json;
 import io.rvi.bench.cli.BenchmarksMain;
 import io.rvi.bench.cli.Main;
 import io.rvi.bench.cli.jmh.JmhCommand.Purpose;
+import io.rvi.bench.lab.Waits;
 import io.rvi.bench.terminal.ExitCode;
 import io.rvi.bench.terminal.Terminal;
 import java.io.BufferedReader;
@@ -169,6 +170,36 @@ final class JmhEndingTest {
         .contains("# VM options", "# Warming up", "# Run complete")
         .doesNotContain("one/rvi");
     assertThat(bundle.verify()).isEmpty();
+  }
+
+  @Test
+  void shouldEndItsForkWhenItIsKilled() throws Exception {
+    Process command =
+        start(
+            "OpenLoopLatency -p backend=memory -f 1 -p ratePerSecond=10 -p seconds=3000 -p warmUpSeconds=0 -p floorSeconds=0",
+            false);
+    List<ProcessHandle> forks = List.of();
+    try {
+      Waits.until("the fork's lab", () -> hasLab() && command.children().findAny().isPresent());
+      forks = command.children().toList();
+
+      command.destroyForcibly().waitFor();
+
+      for (ProcessHandle fork : forks) {
+        // A zombie has no command.
+        Waits.until(fork + " has ended", () -> fork.info().command().isEmpty());
+      }
+      assertThat(forks).isNotEmpty();
+      assertThat(hasLab()).isFalse();
+    } finally {
+      command.destroyForcibly();
+      forks.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  private boolean hasLab() {
+    String[] labs = temp.resolve("data").toFile().list();
+    return labs != null && labs.length > 0;
   }
 
   @Test
