@@ -60,9 +60,10 @@ final class InterruptedTruncationTest {
           home.resolve("current").resolve(before.get(shortened).path().getFileName()))) {
         shortened++;
       }
-      byte[] kept = Files.readAllBytes(SegmentFile.of(home).get(shortened).path());
+      Path renamed = SegmentFile.of(home).get(shortened).path();
+      byte[] kept = Files.readAllBytes(renamed);
 
-      for (int steps = 0; steps <= 3; steps++) {
+      for (int steps = 0; steps <= 4; steps++) {
         // when the node has crashed partway through Ratis's truncation
         cluster.kill(DEPOSED);
         DataDirs.deleteTree(home);
@@ -76,6 +77,9 @@ final class InterruptedTruncationTest {
         }
         if (steps == 3) {
           Files.write(files.get(shortened).path(), kept);
+        } else if (steps == 4) {
+          // A power loss has kept the new name, but not the new length.
+          Files.move(files.get(shortened).path(), renamed);
         }
         cluster.start(DEPOSED);
 

@@ -1,6 +1,7 @@
 package io.rvi.raft.machine;
 
 import io.rvi.api.NodeId;
+import io.rvi.raft.ratis.Transfers;
 import io.rvi.raft.wire.Names;
 import io.rvi.raft.wire.ReplicaStatus;
 import java.io.IOException;
@@ -134,8 +135,7 @@ final class GroupView {
             ClientId.randomId(), server.getId(), group, 0, Names.peer(target), HAND_OVER_MAX_MS);
     long startNanos = System.nanoTime();
     try {
-      return server
-          .transferLeadershipAsync(request)
+      return Transfers.start(server, request)
           .handle(
               (reply, failure) -> {
                 boolean triedInVain = failure != null || !reply.isSuccess();

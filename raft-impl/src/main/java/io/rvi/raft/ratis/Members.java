@@ -24,6 +24,7 @@ import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.AwaitToRun;
 import org.apache.ratis.util.BiWeakValueCache;
 import org.apache.ratis.util.MemoizedSupplier;
+import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +86,8 @@ final class Members {
       new PrivateField<>(SegmentedRaftLog.class, "cache", SegmentedRaftLogCache.class);
   final PrivateField<LogSegment> openSegment =
       new PrivateField<>(SegmentedRaftLogCache.class, "openSegment", LogSegment.class);
+  final PrivateField<SizeInBytes> entryBytesMax =
+      new PrivateField<>(SegmentedRaftLogCache.class, "maxOpSize", SizeInBytes.class);
   final PrivateField<Object> closedSegments =
       new PrivateField<>(SegmentedRaftLogCache.class, "closedSegments", Object.class);
   final PrivateField<? super List<LogSegment>> segmentList =
@@ -144,6 +147,14 @@ final class Members {
   final PrivateMethod<Void> commit = new PrivateMethod<>(leader, "updateCommit", void.class);
   final PrivateMethod<Boolean> isTransferring =
       new PrivateMethod<>(replica, "isSteppingDown", boolean.class);
+  final PrivateField<Object> transfers =
+      new PrivateField<>(replica, "transferLeadership", Object.class);
+  final PrivateField<?> pendingTransfer =
+      new PrivateField<>(
+          hidden("server.impl.TransferLeadership"), "pending", AtomicReference.class);
+  final PrivateMethod<Object> transferReply =
+      new PrivateMethod<>(
+          hidden("server.impl.TransferLeadership$PendingRequest"), "getReplyFuture", Object.class);
   final PrivateField<Object> updater =
       new PrivateField<>(state, "stateMachineUpdater", Object.class);
   final PrivateField<AwaitForSignal> commitSignal =

@@ -1,8 +1,10 @@
 package io.rvi.raft.ratis;
 
+import io.rvi.raft.storage.DurableFiles;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.UnsyncedSegments;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.MemoizedSupplier;
+import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +39,9 @@ public final class ReplicaLog implements WriterQueue.Listener {
   public static final String BACKGROUND_FSYNC_KEY = "log.background.fsync";
 
   private static final Members RATIS = Members.get();
+
+  /** Exceeds the largest entry that any setting allows. */
+  private static final SizeInBytes READABLE_ENTRY = SizeInBytes.valueOf("32MB");
 
   private final RaftServer.Division replica;
   private final SegmentedRaftLog log;
@@ -132,6 +138,8 @@ public final class ReplicaLog implements WriterQueue.Listener {
     // The thread would evict whole segments, and can deadlock with the close of the log.
     RATIS.eviction.get(log).close();
     RATIS.writerQueue.set(writer, queue);
+    // Ratis would read only entries that this node's present settings allow.
+    RATIS.entryBytesMax.set(RATIS.logCache.get(log), READABLE_ENTRY);
     RATIS.segmentList.set(RATIS.closedSegments.get(RATIS.logCache.get(log)), new ClosedSegments());
     try {
       log.open(log.getSnapshotIndex(), entry -> RATIS.adoptVoters.call(state, entry));
@@ -161,8 +169,12 @@ public final class ReplicaLog implements WriterQueue.Listener {
         && RATIS.segmentStream.getOrNull(writer) instanceof SegmentWriter full) {
       full.markFull();
     }
-    SegmentFile file = RATIS.startTask.isInstance(task) ? startedFiles.remove(task) : null;
-    return file != null && start(file);
+    SegmentFile file = RATIS.startTask.isInstance(task) ? startedFiles.get(task) : null;
+    boolean isStarted = file != null && start(file);
+    if (isStarted) {
+      startedFiles.remove(task);
+    }
+    return isStarted;
   }
 
   /**
@@ -174,12 +186,22 @@ public final class ReplicaLog implements WriterQueue.Listener {
       return false;
     }
     try {
+      // If only the new name survived a power loss, the log would have two open segments.
+      syncNames();
       file.create();
+      syncNames();
       RATIS.segmentStream.set(writer, newStream(file, policy));
       return true;
     } catch (IOException e) {
       var unused = file.path().toFile().delete();
       return false;
+    }
+  }
+
+  /** The fsync of a file does not make its name durable. */
+  private void syncNames() throws IOException {
+    if (policy != null && policy.fsync()) {
+      DurableFiles.force(home.resolve("current"));
     }
   }
 
@@ -194,6 +216,15 @@ public final class ReplicaLog implements WriterQueue.Listener {
     hasFailed |=
         RATIS.taskResult.call(task) instanceof CompletableFuture<?> result
             && result.isCompletedExceptionally();
+    SegmentFile begunByRatis = RATIS.startTask.isInstance(task) ? startedFiles.remove(task) : null;
+    if (begunByRatis != null && !hasFailed && RATIS.segmentStream.getOrNull(writer) != null) {
+      try {
+        syncNames();
+        replaceStream(begunByRatis);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e); // Ratis then closes the replica.
+      }
+    }
     entries.written(queue::isTruncating);
   }
 

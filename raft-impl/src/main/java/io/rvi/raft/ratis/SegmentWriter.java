@@ -71,16 +71,23 @@ final class SegmentWriter extends SegmentedRaftLogOutputStream {
       throw new ClosedChannelException();
     }
     int framedBytes = CodedOutputStream.computeMessageSizeNoTag(entry);
-    if (framedBytes + EntryFrame.CHECKSUM_BYTES > buffer.remaining()) {
-      drain();
+    int bytes = framedBytes + EntryFrame.CHECKSUM_BYTES;
+    if (bytes > buffer.remaining()) {
+      drain(buffer);
     }
-    int start = buffer.position();
-    CodedOutputStream coded = CodedOutputStream.newInstance(buffer);
+    // The buffer follows this node's settings, and the leader's may allow larger entries.
+    boolean fits = bytes <= buffer.remaining();
+    ByteBuffer target = fits ? buffer : ByteBuffer.allocate(bytes);
+    int start = target.position();
+    CodedOutputStream coded = CodedOutputStream.newInstance(target);
     coded.writeMessageNoTag(entry);
     coded.flush();
     checksum.reset();
-    checksum.update(buffer.slice(start, framedBytes));
-    buffer.putInt((int) checksum.getValue());
+    checksum.update(target.slice(start, framedBytes));
+    target.putInt((int) checksum.getValue());
+    if (!fits) {
+      drain(target);
+    }
   }
 
   @Override
@@ -89,7 +96,7 @@ final class SegmentWriter extends SegmentedRaftLogOutputStream {
       return; // The constructor is closing the superclass.
     }
     syncs.check();
-    drain();
+    drain(buffer);
     if (policy.fsync()) {
       preallocate();
       channel.force(false);
@@ -98,14 +105,14 @@ final class SegmentWriter extends SegmentedRaftLogOutputStream {
     flushed = written;
   }
 
-  private void drain() throws IOException {
+  private void drain(ByteBuffer source) throws IOException {
     try {
-      for (buffer.flip(); buffer.hasRemaining(); ) {
+      for (source.flip(); source.hasRemaining(); ) {
         isSynced = false;
-        written += channel.write(buffer, written);
+        written += channel.write(source, written);
       }
     } finally {
-      buffer.clear();
+      source.clear();
     }
   }
 
@@ -137,7 +144,7 @@ final class SegmentWriter extends SegmentedRaftLogOutputStream {
     isClosed = true;
     boolean isHandedOver = false;
     try {
-      drain();
+      drain(buffer);
       channel.truncate(written);
       isHandedOver = isFull && !policy.fsync() && syncs.closeLater(channel, firstIndex);
       if (!isHandedOver) {

@@ -28,7 +28,7 @@ public final class VoteFile implements RaftStorageMetadataFile {
   private volatile RaftStorageMetadata stored;
   private volatile boolean failed;
 
-  private VoteFile(Path file, RaftStorageMetadata stored, Consumer<IOException> onFailure) {
+  VoteFile(Path file, RaftStorageMetadata stored, Consumer<IOException> onFailure) {
     this.file = file;
     this.stored = stored;
     this.onFailure = onFailure;
@@ -58,7 +58,7 @@ public final class VoteFile implements RaftStorageMetadataFile {
   /**
    * Replaces Ratis's writer. Must be called while the replica's state machine initializes.
    *
-   * @param onFailure called under the replica's lock, so it must not block
+   * @param onFailure may be called under the replica's lock, so it must not block
    */
   public static void install(RaftStorage storage, Consumer<IOException> onFailure)
       throws IOException {
@@ -84,7 +84,7 @@ public final class VoteFile implements RaftStorageMetadataFile {
 
   @Override
   public synchronized void persist(RaftStorageMetadata next) throws IOException {
-    if (next.equals(stored)) {
+    if (next.equals(stored) || isStale(next)) {
       return;
     }
     try {
@@ -100,6 +100,15 @@ public final class VoteFile implements RaftStorageMetadataFile {
       onFailure.accept(failure);
       throw failure;
     }
+  }
+
+  /**
+   * A candidate stores its term without the replica's lock (RATIS-2761), and may have read it
+   * before a vote that is stored by now. Without that vote, a restarted replica could vote again.
+   */
+  private boolean isStale(RaftStorageMetadata next) {
+    return next.getTerm() < stored.getTerm()
+        || (next.getTerm() == stored.getTerm() && next.getVotedFor().toString().isEmpty());
   }
 
   private void writeUninterruptibly(RaftStorageMetadata next) throws IOException {

@@ -63,7 +63,12 @@ public final class CommitPoint {
     return new CommitPoint(fileIn(home), later(deleted, verifiedEntry(home)));
   }
 
-  private static TermIndex verifiedEntry(Path home) throws IOException {
+  /** Returns the index in a closed replica's file, whether or not the log can be read that far. */
+  static long notedIndex(Path home) throws IOException {
+    return notedEntry(home).getIndex();
+  }
+
+  private static TermIndex notedEntry(Path home) throws IOException {
     Path file = fileIn(home);
     if (!Files.exists(file)) {
       return Standing.NO_ENTRY;
@@ -74,6 +79,14 @@ public final class CommitPoint {
     if (!Arrays.equals(bytes, encode(noted))) {
       LOG.warn("{} is incomplete or damaged; the next leader will say what is committed", file);
       return Standing.NO_ENTRY;
+    }
+    return noted;
+  }
+
+  private static TermIndex verifiedEntry(Path home) throws IOException {
+    TermIndex noted = notedEntry(home);
+    if (noted.equals(Standing.NO_ENTRY)) {
+      return noted;
     }
     // If the log ends before the recorded entry, an earlier entry of the same term is committed
     // too, because it is in the same leader's log.

@@ -36,7 +36,7 @@ public final class GroupRecovery {
    * would mistake for a shorter log. With a shorter log, the replica could vote for a candidate
    * that lacks acknowledged entries.
    */
-  static void repairLog(GroupEntry entry, Path home) throws StartException {
+  static void repairLog(GroupEntry entry, Path home, long committedIndex) throws StartException {
     Optional<LogDamage> damage;
     Path vote = VoteFile.in(home);
     try {
@@ -49,7 +49,8 @@ public final class GroupRecovery {
       damage = LogDamage.findUnnoticed(home);
       if (damage.isEmpty()) {
         finishSnapshot(home);
-        LogDamage.Cut cut = LogDamage.cutTornTail(home);
+        LogDamage.Cut cut =
+            LogDamage.cutTornTail(home, Math.max(committedIndex, CommitPoint.notedIndex(home)));
         damage = cut.damage();
         forceNewestSegment(home);
         if (cut.bytes() > 0) {
@@ -158,13 +159,14 @@ public final class GroupRecovery {
   }
 
   /**
-   * Fsyncs the newest segment. Ratis treats every entry that it loads as flushed, but a killed
-   * process may have left the last entries only in the page cache.
+   * Fsyncs the newest segment and its name. Ratis treats every entry that it loads as flushed, but
+   * a killed process may have left the last entries only in the page cache.
    */
   private static void forceNewestSegment(Path home) throws IOException {
     List<SegmentFile> files = SegmentFile.of(home);
     if (!files.isEmpty()) {
       DurableFiles.force(files.get(files.size() - 1).path());
+      DurableFiles.force(home.resolve("current"));
     }
   }
 }

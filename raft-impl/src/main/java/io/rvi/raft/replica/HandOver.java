@@ -1,6 +1,7 @@
 package io.rvi.raft.replica;
 
 import io.rvi.raft.fence.StepDown;
+import io.rvi.raft.ratis.Transfers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,6 +61,13 @@ public final class HandOver {
   private final Supplier<? extends Peers> peers;
   private final BooleanSupplier hurried;
   private final long silenceMaxMs;
+  private final Starter starter;
+
+  /** Asks a server to transfer a group's leadership. */
+  interface Starter {
+    CompletableFuture<RaftClientReply> start(RaftServer server, TransferLeadershipRequest request)
+        throws IOException;
+  }
 
   /** Queries other nodes about their replicas of a group. */
   public interface Peers extends AutoCloseable {
@@ -87,6 +95,15 @@ public final class HandOver {
    * @param hurried whether to abandon transfers now
    */
   public HandOver(RaftServer server, Supplier<? extends Peers> peers, BooleanSupplier hurried) {
+    this(server, peers, hurried, Transfers::start);
+  }
+
+  HandOver(
+      RaftServer server,
+      Supplier<? extends Peers> peers,
+      BooleanSupplier hurried,
+      Starter starter) {
+    this.starter = starter;
     this.server = server;
     this.peers = peers;
     this.hurried = hurried;
@@ -136,7 +153,7 @@ public final class HandOver {
         }
         if (candidate.get().caughtUp()) {
           long attemptNanos = System.nanoTime();
-          await(to(server, division, target, ATTEMPT_MAX));
+          await(to(division, target, ATTEMPT_MAX));
           while (!division.getInfo().isLeader()
               && successors.isTakeOverPending()
               && mayWait(attemptNanos, WAIT_MAX)) {
@@ -199,7 +216,7 @@ public final class HandOver {
         StepDown.request(division);
       } else if (best.get().caughtUp() || overdue) {
         successors.tried(best.get());
-        attempt = to(server, division, best.get().id(), ATTEMPT_MAX);
+        attempt = to(division, best.get().id(), ATTEMPT_MAX);
       }
       return false;
     }
@@ -217,8 +234,8 @@ public final class HandOver {
     }
   }
 
-  private static CompletableFuture<RaftClientReply> to(
-      RaftServer server, RaftServer.Division division, RaftPeerId target, Duration waitMax) {
+  private CompletableFuture<RaftClientReply> to(
+      RaftServer.Division division, RaftPeerId target, Duration waitMax) {
     TransferLeadershipRequest request =
         new TransferLeadershipRequest(
             ClientId.randomId(),
@@ -228,7 +245,7 @@ public final class HandOver {
             target,
             waitMax.toMillis());
     try {
-      return server.transferLeadershipAsync(request);
+      return starter.start(server, request);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -275,7 +275,7 @@ public final class LocalReplicas {
       PendingTruncation.finishAll(home, committed.get().getIndex());
       newest.beforeRecovery(id, home);
       new UnsyncedSegments(home).recover();
-      GroupRecovery.repairLog(entry, home);
+      GroupRecovery.repairLog(entry, home, committed.get().getIndex());
       newest.beforeOpening(id, home);
     } catch (IOException e) {
       throw openFailure(entry, home, e);

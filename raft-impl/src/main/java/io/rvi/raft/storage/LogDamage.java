@@ -35,13 +35,16 @@ public record LogDamage(Path file, long index, String what) {
    * corruption and refuse to start. Unless the node runs with {@code flush=none}, the entry was
    * never acknowledged, because an entry is acknowledged only after it is fully on disk.
    *
+   * <p>A disk may store the sectors of a write in any order, so a hole above {@code committedIndex}
+   * is a torn write too, whatever follows it.
+   *
    * <p>Any other damage in that file is reported and left in place. Ratis would mistake some kinds
    * of damage for the end of the log.
    *
    * @param group the group's directory
    * @throws IOException if the file cannot be read or truncated; the message names it
    */
-  public static Cut cutTornTail(Path group) throws IOException {
+  public static Cut cutTornTail(Path group, long committedIndex) throws IOException {
     List<SegmentFile> files = RetainedLog.read(group).segments();
     if (files.isEmpty() || files.get(files.size() - 1).lastIndex().isPresent()) {
       return Cut.NONE;
@@ -49,7 +52,11 @@ public record LogDamage(Path file, long index, String what) {
     SegmentFile newest = files.get(files.size() - 1);
     SegmentScanner scanner = SegmentScanner.open(newest);
     Optional<LogDamage> damage = in(newest, scanner);
-    if (damage.isPresent() || scanner.state() != SegmentScanner.State.TORN) {
+    boolean isTorn =
+        damage.isPresent()
+            ? damage.get().index() > committedIndex && scanner.isAtHole()
+            : scanner.state() == SegmentScanner.State.TORN;
+    if (!isTorn) {
       return new Cut(0, damage);
     }
     try (FileChannel channel = FileChannel.open(newest.path(), StandardOpenOption.WRITE)) {

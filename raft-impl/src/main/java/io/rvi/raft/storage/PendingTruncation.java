@@ -65,6 +65,11 @@ public record PendingTruncation(Path home, long index) {
    * the new entries.
    */
   public void end() throws IOException {
+    // Ratis does not sync the segment that it has shortened, which is now the last.
+    List<SegmentFile> segments = SegmentFile.of(home);
+    if (!segments.isEmpty()) {
+      DurableFiles.force(segments.get(segments.size() - 1).path());
+    }
     DurableFiles.force(directory());
     Files.deleteIfExists(file());
     DurableFiles.force(directory());
@@ -74,7 +79,8 @@ public record PendingTruncation(Path home, long index) {
     for (SegmentFile segment : SegmentFile.of(home)) {
       if (segment.firstIndex() >= index) {
         Files.delete(segment.path());
-      } else if (segment.lastIndex().orElse(Long.MAX_VALUE) >= index) {
+      } else if (segment.lastIndex().orElse(Long.MAX_VALUE) >= index - 1) {
+        // A power loss can keep the new name of a segment, but not its new length.
         shorten(segment);
       }
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -23,6 +24,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  */
 public final class SegmentScanner {
   static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
+
+  /** The smallest unit that a disk writes. */
+  private static final int SECTOR_BYTES = 512;
 
   private final byte[] bytes;
 
@@ -91,6 +95,27 @@ public final class SegmentScanner {
   /** A description of the damage, if the state is {@link State#DAMAGED}. */
   public String complaint() {
     return complaint;
+  }
+
+  /**
+   * Whether the scan stopped at an entry that has a sector into which nothing of it was written.
+   */
+  boolean isAtHole() {
+    if (state != State.DAMAGED) {
+      return false;
+    }
+    long end =
+        EntryFrame.at(bytes, position, written)
+            .map(EntryFrame::end)
+            .orElse((long) position + EntryFrame.LENGTH_BYTES_MAX);
+    for (int from = position; from < Math.min(end, written); ) {
+      int to = Math.min(bytes.length, (from / SECTOR_BYTES + 1) * SECTOR_BYTES);
+      if (IntStream.range(from, to).allMatch(at -> bytes[at] == 0)) {
+        return true;
+      }
+      from = to;
+    }
+    return false;
   }
 
   private void skipHeader() {

@@ -230,7 +230,7 @@ final class HandOverTest {
           @Override
           public void close() {}
         };
-    return new HandOver(server, () -> asking, () -> false);
+    return new HandOver(server, () -> asking, () -> false, RaftServer::transferLeadershipAsync);
   }
 
   private CompletableFuture<?> transfer(

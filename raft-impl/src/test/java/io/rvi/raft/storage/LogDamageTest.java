@@ -31,8 +31,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class LogDamageTest {
   private static final int ENTRIES = 20;
   private static final long TERM = 3;
+  private static final long NOTHING = -1;
+  private static final int SECTOR_BYTES = 512;
   private static final int SEGMENT_BYTES_MAX = 32 << 20;
-  private static final int PREALLOCATED_BYTES = 4 << 20;
+  private static final int PREALLOCATED_BYTES = 512 << 10;
 
   /**
    * The approximate number of prefixes of a torn entry to test. For a short entry, every prefix is
@@ -64,7 +66,7 @@ final class LogDamageTest {
         flip(file, bytes, bit);
 
         // when
-        LogDamage.Cut cut = LogDamage.cutTornTail(group);
+        LogDamage.Cut cut = LogDamage.cutTornTail(group, NOTHING);
 
         // then
         String when = "bit " + bit % 8 + " of byte " + bit / 8;
@@ -102,7 +104,7 @@ final class LogDamageTest {
       long bytes = Files.size(file);
 
       // when
-      LogDamage.Cut cut = LogDamage.cutTornTail(group);
+      LogDamage.Cut cut = LogDamage.cutTornTail(group, NOTHING);
 
       // then
       String when = (written - start) + " bytes of " + (end - start);
@@ -127,7 +129,8 @@ final class LogDamageTest {
 
     // when, then
     assertThat(LogDamage.findUnnoticed(group)).isEmpty();
-    assertThat(LogDamage.cutTornTail(group)).isEqualTo(new LogDamage.Cut(0, Optional.empty()));
+    assertThat(LogDamage.cutTornTail(group, NOTHING))
+        .isEqualTo(new LogDamage.Cut(0, Optional.empty()));
     assertThat(LogDamage.find(group)).isEmpty();
     assertThat(Files.readAllBytes(file)).isEqualTo(whole);
   }
@@ -227,12 +230,51 @@ final class LogDamageTest {
     Files.write(file, bytes);
 
     // when
-    LogDamage.Cut cut = LogDamage.cutTornTail(group);
+    LogDamage.Cut cut = LogDamage.cutTornTail(group, NOTHING);
 
     // then
     assertThat(cut.bytes()).isZero();
     assertThat(cut.damage().orElseThrow().toString()).contains("too many");
     assertThat(Files.size(file)).isEqualTo(bytes.length);
+  }
+
+  /**
+   * The last write begins after a random entry, and the disk keeps a random half of its sectors.
+   */
+  @ParameterizedTest
+  @CsvSource({"50", "500", "4096"})
+  void shouldCutAtAHoleOnlyAboveTheCommittedEntries(int payloadBytes) throws IOException {
+    Path file = current.resolve("log_inprogress_0");
+    byte[] whole = write(file, payloadBytes, true);
+    List<EntryFrame> frames = frames(whole);
+    Random random = new Random(payloadBytes);
+    int holes = 0;
+    for (int round = 0; round < 200; round++) {
+      int synced = random.nextInt(ENTRIES);
+      byte[] left = whole.clone();
+      int from = synced == 0 ? 0 : frames.get(synced).start();
+      while (from < frames.get(ENTRIES - 1).end()) {
+        int to = (from / SECTOR_BYTES + 1) * SECTOR_BYTES;
+        if (random.nextBoolean()) {
+          Arrays.fill(left, from, to, (byte) 0);
+        }
+        from = to;
+      }
+      int firstLost = Arrays.mismatch(whole, left);
+      long intact = frames.stream().filter(one -> firstLost < 0 || one.end() <= firstLost).count();
+      Files.write(file, left);
+      if (LogDamage.find(group).isPresent()) {
+        holes++;
+        assertThat(LogDamage.cutTornTail(group, intact).damage()).isPresent();
+      }
+
+      assertThat(LogDamage.cutTornTail(group, synced - 1).damage()).as("round %d", round).isEmpty();
+
+      assertThat(LogDamage.find(group)).isEmpty();
+      assertThat(new StoredLog(group).lastEntry().map(LogEntryProto::getIndex).orElse(NOTHING))
+          .isEqualTo(intact - 1);
+    }
+    assertThat(holes).isPositive();
   }
 
   /** Writes a file of entries with Ratis's own writer, and returns its bytes. */
