@@ -319,7 +319,7 @@ final class AppenderTest {
     CompletableFuture<?> read = pipeline.operate("read", operation -> {});
     List<Callable<?>> waits = new ArrayList<>();
     for (CompletableFuture<?> future : List.of(append, read, append.copy().thenRun(() -> {}))) {
-      waits.addAll(List.of(future::join, future::get, () -> future.get()));
+      waits.addAll(List.of(future::join, future::get, () -> future.get(1, TimeUnit.DAYS)));
     }
 
     loop.execute(

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * The contract test suite for a replicated log. A backend extends this class once per topology and
  * implements {@link #clusters}. Each part is a tagged nested class that can be run alone, as in
- * {@code -Dtest=RaftContractTest -Dtests.groups=appends}.
+ * {@code -Dtest=RaftContractTest -Dtests.groups=appends -Dtests.excludedGroups=}.
  *
  * <p>Tests that inject faults get their own cluster. The only timing assertions are on deadlines
  * that the API promises, and they have wide margins.

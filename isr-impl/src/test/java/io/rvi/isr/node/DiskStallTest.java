@@ -296,7 +296,7 @@ class DiskStallTest {
 
   @ParameterizedTest
   @CsvSource({"NONE, true", "GROUP, true", "NONE, false", "GROUP, false"})
-  void shouldStopSoonAndHoldItsDirectoryWhileItsDiskHangs(Flush flush, boolean isOrderly)
+  void shouldStopAndHoldItsDirectoryWhileItsDiskHangs(Flush flush, boolean isOrderly)
       throws Exception {
     try (TestCluster cluster = cluster(flush, STALL_MAX);
         LogClient client = cluster.connect("client", PATIENT)) {
@@ -333,7 +333,7 @@ class DiskStallTest {
   @ParameterizedTest
   @EnumSource(names = {"NONE", "GROUP"})
   @Tag("clusters")
-  void shouldStopInBoundedTimeBeforeItsDiskCountsAsHung(Flush flush) throws Exception {
+  void shouldStopBeforeItsDiskCountsAsHung(Flush flush) throws Exception {
     try (TestCluster cluster = cluster(flush, NEVER);
         LogClient client = cluster.connect("client", "60s")) {
       // given

@@ -1,6 +1,5 @@
 package io.rvi.raft.ratis;
 
-import io.rvi.raft.storage.DurableFiles;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.UnsyncedSegments;
 import java.io.IOException;
@@ -199,9 +198,9 @@ public final class ReplicaLog implements WriterQueue.Listener {
   }
 
   /** The fsync of a file does not make its name durable. */
-  private void syncNames() throws IOException {
+  private void syncNames() {
     if (policy != null && policy.fsync()) {
-      DurableFiles.force(home.resolve("current"));
+      syncs.syncNames();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.rvi.raft.ratis;
 
+import io.rvi.raft.storage.DurableFiles;
 import io.rvi.raft.storage.UnsyncedSegments;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -75,11 +76,20 @@ final class SegmentSyncs {
     }
   }
 
+  /** Syncs the log's directory at once. A failure fails the next flush, so it is never retried. */
+  void syncNames() {
+    try {
+      DurableFiles.force(marker.home().resolve("current"));
+    } catch (IOException e) {
+      failure = e;
+    }
+  }
+
   /** Throws if a sync has failed. The system may then have dropped what it could not write. */
   void check() throws IOException {
     IOException failed = failure;
     if (failed != null) {
-      throw new IOException("can't sync a full segment in " + marker.home(), failed);
+      throw new IOException("can't sync the log in " + marker.home(), failed);
     }
   }
 

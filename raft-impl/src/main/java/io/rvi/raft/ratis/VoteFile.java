@@ -49,9 +49,10 @@ public final class VoteFile implements RaftStorageMetadataFile {
         && SegmentFile.of(home).isEmpty()
         && Files.notExists(SnapshotStore.fileIn(home))) {
       Files.createDirectories(home.resolve("current"));
-      write(file, RaftStorageMetadata.getDefault());
+      // A later start takes the vote file to mean that the directories are durable.
       DurableFiles.force(home);
       DurableFiles.force(home.resolveSibling("."));
+      write(file, RaftStorageMetadata.getDefault());
     }
   }
 

@@ -2,6 +2,7 @@ package io.rvi.raft.storage;
 
 import io.rvi.api.NodeId;
 import io.rvi.common.DirectoryLock;
+import io.rvi.common.DurableDirectories;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,7 +147,7 @@ public final class NodeDirectory implements AutoCloseable {
 
   private static NodeDirectory lock(Path root) throws StartException {
     try {
-      Files.createDirectories(root);
+      DurableDirectories.create(root);
       return new NodeDirectory(root, DirectoryLock.take(root));
     } catch (DirectoryLock.InUse e) {
       throw new StartException(

@@ -182,6 +182,19 @@ final class SegmentWriterTest {
     assertThat(markers()).containsExactly("unsynced-1-0");
   }
 
+  @Test
+  void shouldFailTheNextFlushAfterAFailedSyncOfTheDirectory() throws IOException {
+    Path away = Files.move(home.resolve("current"), home.resolve("away"));
+    syncs.syncNames();
+    Files.move(away, home.resolve("current"));
+    syncs.syncNames();
+
+    SegmentWriter next = begin(0, true);
+
+    assertThatIOException().isThrownBy(next::flush);
+    assertThatIOException().isThrownBy(next::close);
+  }
+
   private void fill(long first, boolean fsync) throws IOException {
     try (var writer = begin(first, fsync)) {
       writer.write(entry(first, 10));

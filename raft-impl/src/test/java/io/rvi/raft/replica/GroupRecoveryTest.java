@@ -29,7 +29,7 @@ final class GroupRecoveryTest {
     try (Recording recording = new Recording()) {
       recording.enable("jdk.FileForce").withoutThreshold();
       recording.start();
-      GroupRecovery.repairLog(GroupEntry.partition("t", 0, List.of(new NodeId(1))), home);
+      GroupRecovery.repairLog(GroupEntry.partition("t", 0, List.of(new NodeId(1))), home, -1);
       recording.stop();
       recording.dump(events);
     }
