@@ -63,14 +63,17 @@ public final class CarriedRate {
     return rate < asked ? OptionalInt.of(rate) : OptionalInt.empty();
   }
 
-  private static boolean carries(Probe design, int rate)
+  /**
+   * The rate that was asked for gets the benefit of the doubt, because a new start is costly. A
+   * lower one does not, or the search would end at the highest rate that had one lucky probe.
+   */
+  private boolean carries(Probe design, int tried)
       throws TrialException, IOException, InterruptedException {
-    for (int probe = 0; probe < PROBES; probe++) {
-      if (design.pressureAt(rate) <= PRESSURE_MAX) {
-        return true;
-      }
+    int needed = tried == asked ? 1 : PROBES - 1;
+    for (int left = PROBES; needed > 0 && needed <= left; left--) {
+      needed -= design.pressureAt(tried) <= PRESSURE_MAX ? 1 : 0;
     }
-    return false;
+    return needed == 0;
   }
 
   private static List<Integer> roundRatesBelow(int rate) {

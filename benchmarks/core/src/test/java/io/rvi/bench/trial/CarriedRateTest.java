@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class CarriedRateTest {
@@ -35,6 +36,17 @@ final class CarriedRateTest {
     rate.include(any -> pressures.remove());
 
     assertThat(rate.lowered()).isEmpty();
+  }
+
+  @Test
+  void shouldNotChooseALowerRateForOneLuckyProbe() throws Exception {
+    AtomicInteger probes = new AtomicInteger();
+    CarriedRate rate = new CarriedRate(1_000);
+
+    rate.include(
+        tried -> carrying(probes.incrementAndGet() % 4 == 0 ? 500 : 250).pressureAt(tried));
+
+    assertThat(rate.lowered()).hasValue(250);
   }
 
   @Test
