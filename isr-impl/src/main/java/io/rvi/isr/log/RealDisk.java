@@ -1,5 +1,6 @@
 package io.rvi.isr.log;
 
+import io.rvi.common.DurableDirectories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -56,7 +57,7 @@ public final class RealDisk implements Disk {
 
   @Override
   public void createDirectories(Path directory) throws IOException {
-    Files.createDirectories(directory);
+    DurableDirectories.create(directory);
   }
 
   @Override
