@@ -16,6 +16,8 @@
     <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-core</artifactId><scope>test</scope></dependency>
+    <!-- Has the flawed backends that a campaign must expose. -->
+    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><scope>test</scope></dependency>
@@ -44,6 +46,10 @@
       <!-- The module has only tests. -->
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- The class path names target/classes, which does not exist. -->
+          <compilerArgs combine.children="append"><arg>-Xlint:-path</arg></compilerArgs>
+        </configuration>
         <executions><execution><id>default-compile</id><phase>none</phase></execution></executions>
       </plugin>
       <plugin>

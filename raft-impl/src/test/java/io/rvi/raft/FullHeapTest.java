@@ -24,9 +24,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills the heap of a small JVM with logs. */
 @Tag("slow")
@@ -37,10 +36,18 @@ final class FullHeapTest {
   /** The part of the heap that the cluster fills, which is much slower than a scripted log. */
   private static final long LEFT_BYTES = 512 << 10;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
-  void shouldRefuseAppendsServeReadsAndReplayAFullLog(String collector, @TempDir Path directory)
-      throws Exception {
+  @Test
+  void shouldRefuseAppendsServeReadsAndReplayAFullLog(@TempDir Path directory) throws Exception {
+    runInSmallJvm("-XX:+UseSerialGC", directory);
+  }
+
+  @Test
+  @Tag("thorough")
+  void shouldDoTheSameWithG1(@TempDir Path directory) throws Exception {
+    runInSmallJvm("-XX:+UseG1GC", directory);
+  }
+
+  private static void runInSmallJvm(String collector, Path directory) throws Exception {
     Path output = directory.resolve("output");
     Process jvm =
         new ProcessBuilder(

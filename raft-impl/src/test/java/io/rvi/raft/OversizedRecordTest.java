@@ -20,7 +20,9 @@ final class OversizedRecordTest {
   @Test
   void shouldSayThatTheRecordCanNeverFitAndKeepTheLeader() throws Exception {
     try (ContractCluster cluster = EmbeddedClusters.of(new RaftBackend()).create(1, Map.of());
-        LogClient client = cluster.connect("client", Map.of("record.bytes.max", "8MiB"))) {
+        LogClient client =
+            cluster.connect(
+                "client", Map.of("record.bytes.max", "8MiB", "request.deadline", "60s"))) {
       client.createTopic("t", 1, 1).get();
       ReplicatedLog log = client.open("t", 0);
       Appended before = log.append(new byte[1]).get();

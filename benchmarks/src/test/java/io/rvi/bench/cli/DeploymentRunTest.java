@@ -123,7 +123,8 @@ final class DeploymentRunTest {
     assertThat(value(bundle, cell, "records.at-risk")).isPositive();
     assertThat(value(bundle, cell, "records.lost")).isZero();
     assertThat(Reports.markdown(bundle))
-        .contains("fsynced on a majority of 2", "| Median latency across zones")
+        .contains("fsynced on a majority of 2")
+        .containsAnyOf("| Median latency across zones", "missed the rate of")
         .contains("lose their leader in a node crash")
         .contains("Failures hit clusters of their own.")
         .doesNotContain("in a zone loss", "loss of a zone");

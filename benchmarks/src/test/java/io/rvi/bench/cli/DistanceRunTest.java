@@ -97,6 +97,7 @@ final class DistanceRunTest {
   }
 
   @Test
+  @Tag("thorough")
   void shouldDelayEachTopicAndBaselineByItsOwnDistance() throws Exception {
     Path results = temp.resolve("results");
     rvi(

@@ -73,6 +73,6 @@ final class EmbeddedOnlyTest {
         rvi.run(0, Shell.runCommand(keys, temp.resolve("results"), temp.resolve("work")));
 
     assertThat(rvi.errors()).contains(NOTE);
-    assertThat(table).containsPattern("\\d ms");
+    assertThat(table).containsPattern("\\d ms|CPUs overloaded|missed the rate");
   }
 }

@@ -73,10 +73,11 @@ final class ExternalZooKeeperTest {
   void shouldFailOverInsideTheChrootAndCleanUp() throws Exception {
     ClusterSpec spec =
         ClusterSpec.of("isr", 2, Topology.EMBEDDED)
+            .withSettings(Map.of("failureDetection", "1500ms"))
             .withServices(new ServiceSpec(1, 100, Optional.of(connect)));
     try (Lab lab = Lab.open(temp.resolve("lab"));
         Cluster cluster = lab.start(spec);
-        LogClient client = cluster.connect("test", Map.of())) {
+        LogClient client = cluster.connect("test", Map.of("request.deadline", "60s"))) {
       client.createTopic("t", 1, 2).join();
       ReplicatedLog log = client.open("t", 0);
       log.append(new byte[1]).join();

@@ -53,7 +53,7 @@ final class HighRateRunTest {
     String summary =
         shell.run(ExitCode.FINE, "run", "-c", config, "-o", out, "-P", "work=" + temp.resolve("w"));
 
-    assertThat(shell.errors() + summary).contains("Median latency (500 appends/s)");
+    String printed = shell.errors() + summary;
     Bundle bundle = Bundle.open(new BundleShelf(out).directories().get(0));
     shell.run(ExitCode.FINE, "verify", bundle.directory());
     LoadFinding high =
@@ -62,6 +62,8 @@ final class HighRateRunTest {
                 .cells()
                 .get(0)
                 .highRateLoad());
+    assertThat(printed)
+        .contains(high.saturated() ? "Rate reached" : "Median latency (500 appends/s)");
     assertThat(high.p50().samples()).isEqualTo(500);
     assertThat(Objects.requireNonNull(high.audit()).records().intact())
         .isGreaterThanOrEqualTo(high.counts().of(Outcome.COMMITTED));

@@ -75,7 +75,7 @@ final class JmhBundleTest {
         bundle(
             jmh(
                 "-p backend=isr -p replicas=2 -p flush=none -p ratePerSecond=20 -p seconds=5"
-                    + " -p partitions=2 -p arrivals=poisson -p roundTrip=40ms -p warmUpSeconds=1"
+                    + " -p partitions=2 -p arrivals=poisson -p roundTrip=40ms -p warmUpSeconds=3"
                     + " -f 1 -p rawDir="
                     + temp.resolve("raw")));
 
@@ -95,12 +95,12 @@ final class JmhBundleTest {
   @Test
   @Tag("thorough")
   void shouldKeepTheOtherLatenciesIfOneDesignMissesTheRate() throws IOException {
-    // One append at a time, with a round trip each, cannot reach 40 a second on two replicas.
+    // One append at a time, with a round trip each, cannot reach 10 a second on two replicas.
     Bundle bundle =
         bundle(
             jmh(
-                "LatencyByReplicas -p backend=isr -p replicas=1,2 -p ratePerSecond=40 -p seconds=3"
-                    + " -p roundTrip=100ms -p settings=inFlight=1;batchBytes=1B -p warmUpSeconds=0"
+                "LatencyByReplicas -p backend=isr -p replicas=1,2 -p ratePerSecond=10 -p seconds=6"
+                    + " -p roundTrip=250ms -p settings=inFlight=1;batchBytes=1B;failureDetection=3s -p warmUpSeconds=0"
                     + " -f 1 -p rawDir="
                     + temp.resolve("raw")));
 
@@ -138,7 +138,8 @@ final class JmhBundleTest {
 
     Typed run =
         jmh(
-            ("OpenLoopLatency -p backend=memory -p replicas=1 -p floorSeconds=0 -f 1 -c " + file)
+            ("OpenLoopLatency -p backend=memory -p replicas=1 -p floorSeconds=0 -p ratePerSecond=2 -f 1 -c "
+                    + file)
                 + (" -p rawDir=" + temp.resolve("raw") + " -prof jfr:dir=" + recordings));
 
     assertThat(bundle(run).read("config/command.txt"))

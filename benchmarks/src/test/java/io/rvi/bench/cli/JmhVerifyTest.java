@@ -58,9 +58,9 @@ final class JmhVerifyTest {
   @ParameterizedTest
   @CsvSource({
     "FailuresTolerated -p resumeMaxMs=500 -p lossRecords=0 -wi 1, writesResumeAfter",
-    "OpenLoopLatency -p seconds=1 -p warmUpSeconds=0 -p floorSeconds=0, p50",
-    "LatencyByReplicas -p seconds=1 -p warmUpSeconds=0 -bs 2 -p flush=group, memory.n2.p50",
-    "LatencyByReplicas -p seconds=1 -p warmUpSeconds=0 -p flush=none+group, memory.n2.group.p50"
+    "OpenLoopLatency -p seconds=6 -p ratePerSecond=10 -p warmUpSeconds=0 -p floorSeconds=0, p50",
+    "LatencyByReplicas -p seconds=6 -p ratePerSecond=10 -p warmUpSeconds=0 -bs 2 -p flush=group, memory.n2.p50",
+    "LatencyByReplicas -p seconds=6 -p ratePerSecond=10 -p warmUpSeconds=0 -p flush=none+group, memory.n2.group.p50"
   })
   @Tag("thorough")
   void shouldRefuseANewScoreThatContradictsItsTrial(String benchmark, String label)

@@ -200,7 +200,8 @@ final class ParityGateTest {
             Map.entry("RVI_FLUSH", "none"),
             Map.entry("RVI_WARMUP", "1s"),
             Map.entry("RVI_DURATION", "1s"),
-            Map.entry("RVI_SATURATION", "0ms"),
+            // A starved run draws no latency, but still its throughput.
+            Map.entry("RVI_SATURATION", "300ms"),
             Map.entry("RVI_CRASHES", "false"),
             Map.entry("RVI_OUTPUT", temp.resolve("results").toString()),
             Map.entry("RVI_WORK", temp.resolve("work").toString()));

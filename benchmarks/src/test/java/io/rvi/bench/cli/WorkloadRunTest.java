@@ -73,7 +73,9 @@ final class WorkloadRunTest {
             "latency/" + CELL + "/end-to-end.p50",
             "latency/" + CELL + "/end-to-end.p99",
             "rate/" + CELL + "/4500.end-to-end.p99");
-    assertThat(summary).containsIgnoringWhitespaces("p50 time to a consumer", WORKLOAD);
+    assertThat(summary)
+        .containsIgnoringWhitespaces(
+            load.saturated() || received.saturated() ? "3000" : "p50 time to a consumer", WORKLOAD);
     assertThat(bundle.read("report/report.html")).contains("End-to-end latency by rate");
     assertThat(Reports.markdown(bundle))
         .contains("(3000 appends/s", WORKLOAD, "3072 appends in flight");

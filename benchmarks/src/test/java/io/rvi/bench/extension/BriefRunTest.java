@@ -74,7 +74,7 @@ final class BriefRunTest {
         BRIEF
             + " -P backend=boastful,memory -P boastful.memory.replication=in-sync"
             + " -P replicas=3 -P recordBytes=100B,4KiB -P warmupMax=0ms -P lossRecords=0"
-            + " -P latencyBaseline=true");
+            + " -P latencyBaseline=true -P ratePerSecond=10 -P duration=6s");
 
     Bundle bundle = verified();
     assertThat(counts(bundle, "memory")).containsExactly(1, 1);

@@ -48,7 +48,7 @@ final class GuestClusterTest {
   }
 
   private static long firstOffset(Cluster cluster) throws Exception {
-    LogClient client = cluster.connect("client", Map.of());
+    LogClient client = cluster.connect("client", Map.of("request.deadline", "60s"));
     Topics.create(client, "topic", 1);
     return client.open("topic", 0).append(new byte[1]).get().offset();
   }

@@ -173,7 +173,9 @@ class RunnerTest {
     DecisionTable table = DecisionTables.of(plan, findings);
     assertThat(row(table, absent).marks()).anyMatch(mark -> mark.startsWith("FAILED: "));
     assertThat(row(table, absent).load().p50().value()).isNull();
-    assertThat(row(table, good).load().p50().value()).isPositive();
+    var load = Objects.requireNonNull(of(findings, good).load());
+    assertThat(load.p50().valueNs()).isPositive();
+    assertThat(row(table, good).load().p50().value() == null).isEqualTo(load.saturated());
     assertThat(said).anyMatch(line -> line.startsWith("FAILED: "));
   }
 

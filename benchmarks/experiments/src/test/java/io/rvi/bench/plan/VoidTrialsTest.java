@@ -91,7 +91,7 @@ final class VoidTrialsTest {
         spec -> {
           Map<String, String> settings = new TreeMap<>(spec.settings());
           if (started.incrementAndGet() <= refusing) {
-            settings.putAll(Map.of(Cell.MIN_IN_SYNC, "3", "request.deadline", "3s"));
+            settings.putAll(Map.of(Cell.MIN_IN_SYNC, "3", "request.deadline", "10s"));
           }
           return spec.withSettings(settings);
         };

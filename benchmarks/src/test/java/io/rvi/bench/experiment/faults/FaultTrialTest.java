@@ -29,9 +29,12 @@ class FaultTrialTest {
     // given
     FaultSchedule schedule =
         FaultSchedule.parse(
-            List.of(Map.of("fault", "kill", "at", "1s", "for", "1s", "aim", "leader")), SEED);
-    ClusterSpec spec = ClusterSpec.of(backend, 3, Topology.EMBEDDED).withWiring(Wiring.PROXIED);
-    FaultTrialPlan plan = new FaultTrialPlan(spec, schedule, Duration.ofSeconds(4), 100, 64);
+            List.of(Map.of("fault", "kill", "at", "1s", "for", "3s", "aim", "leader")), SEED);
+    ClusterSpec spec =
+        ClusterSpec.of(backend, 3, Topology.EMBEDDED)
+            .withSettings(Map.of("failureDetection", "2s"))
+            .withWiring(Wiring.PROXIED);
+    FaultTrialPlan plan = new FaultTrialPlan(spec, schedule, Duration.ofSeconds(6), 100, 64);
 
     // when
     FaultTrialFinding finding;

@@ -57,13 +57,23 @@ final class DisturbedTimesTest {
           "attach/append.p99",
           "attach/fault.stall.max");
 
+  @RepeatedTest(5)
+  void shouldShowNoStarvedTimeInAnAnswer(RepetitionInfo seed) {
+    assertNoStarvedTime(seed.getCurrentRepetition(), false);
+  }
+
+  /** The page holds the answers for all settings of its controls, and is slow to write. */
   @RepeatedTest(20)
+  @Tag("thorough")
   void shouldShowNoStarvedTimeInAnyFormat(RepetitionInfo seed) {
-    SplittableRandom random = new SplittableRandom(seed.getCurrentRepetition());
+    assertNoStarvedTime(seed.getCurrentRepetition(), true);
+  }
+
+  private static void assertNoStarvedTime(long seed, boolean writesPage) {
+    SplittableRandom random = new SplittableRandom(seed);
     Review review = new Review(List.of(randomRun('a', random), randomRun('b', random)));
     List<String> outputs = new ArrayList<>(List.of(review.index()));
-    // The page holds the answers for all settings of its controls, so few seeds cover it.
-    if (seed.getCurrentRepetition() <= 2) {
+    if (writesPage) {
       outputs.addAll(review.files(requirements(random), new Sentence()).values());
     }
     for (int i = 0; i < 25; i++) {
